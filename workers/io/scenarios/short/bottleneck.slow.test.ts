@@ -112,6 +112,28 @@ test.each(tested(fc.sample(systems, { seed: 2, numRuns: 24, unbiased: true })))(
   },
 );
 
+describe('a fault is the cause, and not the queue that it leaves', () => {
+  const causeOf = (timeout: string, parts: string, event: string, until = '14s') =>
+    runYaml(`{ parts: { users: { is: clients, rate: 40/s, timeout: ${timeout}, calls: api }, ${parts} },
+      events: [{ at: 3s, ${event} }], until: ${until} }`).cause;
+
+  test('if more requests fail in that queue', () => {
+    const parts = 'api: { is: service, workers: 500, pool: 5, calls: db }, db: { is: service, workers: 1, work: 12ms }';
+    expect(causeOf('1s', parts, 'pause: db, for: 3s')).toMatchObject({ name: 'db', reason: 'was-paused' });
+  });
+
+  test('if requests are only late', () => {
+    const parts = 'api: { is: balancer, calls: web }, web: { is: service, workers: 1, work: 18ms }';
+    expect(causeOf('30s', parts, 'pause: api, for: 3s')).toMatchObject({ name: 'api', reason: 'was-paused' });
+  });
+
+  test('while a consumer is still catching up', () => {
+    const parts =
+      'api: { is: service, publishes: bus }, bus: mqtt, worker: { is: service, workers: 1, work: 12ms, consumes: bus }';
+    expect(causeOf('1s', parts, 'pause: bus, for: 5s', '10s')).toMatchObject({ name: 'bus', reason: 'was-paused' });
+  });
+});
+
 describe('the cause of harm behind the clients', () => {
   const causeOf = (parts: string, events: string) =>
     runYaml(`{ parts: { users: { is: clients, rate: 20/s, calls: api }, ${parts} }, events: [${events}], until: 16s }`)
@@ -134,6 +156,13 @@ describe('the cause of harm behind the clients', () => {
 
   test('is an overload, and not a pause in the middle of it', () => {
     const cause = causeOf(consuming('rabbitmq', '100ms'), '{ at: 9s, pause: worker, for: 2s }');
+    expect(cause).toMatchObject({ name: 'worker', reason: 'waiting' });
+  });
+
+  test('is a new overload, and not a broker that has long been replaced', () => {
+    const events = '{ at: 6s, crash: bus-2 }, { at: 40s, configure: users, set: { rate: 200/s } }';
+    const { cause } = runYaml(`{ parts: { users: { is: clients, rate: 20/s, calls: api }, ${consuming('kafka')} },
+      events: [${events}], until: 46s }`);
     expect(cause).toMatchObject({ name: 'worker', reason: 'waiting' });
   });
 

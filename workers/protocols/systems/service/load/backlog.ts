@@ -9,12 +9,11 @@ import { tableGet } from '../../../../core/util/table.ts';
 import { FAILURE_WEIGHT, isQueue, isSameSite, OUTAGE_SHARE, type Charge } from './charges.ts';
 import type { Locator, RequestSite } from './locate.ts';
 import { countInPeriod, findConsumerGroup, workingInstances, type Part, type Period } from './parts.ts';
-import { accrued, utilisationOf } from './utilisation.ts';
 
-/** The mean number of an instance's busy workers. A consumer may be saturated with one, as with a prefetch of 1. */
-function meanBusy(node: NodeId, { worldView, time }: Locator): number {
+/** An instance's busy workers in its last second. A consumer may be saturated with one, as with a prefetch of 1. */
+function meanBusy(node: NodeId, { worldView }: Locator): number {
   const [state] = workingInstances(worldView, [node]);
-  return state ? state.workers * utilisationOf(accrued(state, worldView.ownTime(node, time))) : Infinity;
+  return state ? state.workers * (state.load.seconds.at(-1) ?? 0) : Infinity;
 }
 
 /** Where a consumer's backlog is held up: at its stopped instances and busy workers or, without any, at the broker. */
@@ -32,8 +31,8 @@ export function locateBacklog(part: Part, locator: Locator): readonly RequestSit
 
 type Group = NonNullable<ReturnType<typeof findConsumerGroup>>;
 
-const spread = (places: readonly RequestSite[], time: Nanoseconds): Charge[] =>
-  places.map((place) => ({ ...place, time: Math.ceil(time / places.length), failed: 0, failedAt: 0 }));
+const spread = (places: readonly RequestSite[], since: Nanoseconds, time: Nanoseconds): Charge[] =>
+  places.map((place) => ({ ...place, since, time: Math.ceil(time / places.length), failed: 0, failedAt: 0 }));
 
 /** The places that became blocked within a deadline before an outage began. An older fault had done no harm. */
 function locateOnset({ name }: Part, group: Group, start: Nanoseconds, { last }: Period): readonly RequestSite[] {
@@ -50,20 +49,22 @@ function locateOnset({ name }: Part, group: Group, start: Nanoseconds, { last }:
 function chargePast(part: Part, group: Group, outage: Span, period: Period, locator: Locator): readonly Charge[] {
   const length = Math.max(0, outage.to - Math.max(outage.from, period.first.time));
   const onset = locateOnset(part, group, outage.from, period);
-  if (onset.length > 0) return spread(onset, length);
+  if (onset.length > 0) return spread(onset, outage.from, length);
   const saturated = part.nodes.filter((node) => (tableGet(period.last.nodes, node)?.peak ?? 0) >= SATURATED);
   const queues = saturated.map((node) => locator.place(node, 'waiting'));
-  return spread(queues, OUTAGE_SHARE * length);
+  return spread(queues, outage.from, OUTAGE_SHARE * length);
 }
 
 function chargeLasting(part: Part, group: Group, start: Nanoseconds, period: Period, locator: Locator) {
   const held = locateBacklog(part, locator);
   // Idle consumers show no place. After a fault, their messages may wait in a producer or for a rebalance.
   const isIdle = held.every((place) => isQueue(place) && place.via.length === 0 && !part.nodes.includes(place.node));
-  const onset = isIdle ? locateOnset(part, group, start, period) : [];
+  // Consumers that are catching up are not overloaded: they work off what a fault has left.
+  const isCatchingUp = held.every(isQueue) && group.recent.done > group.recent.offered;
+  const onset = isIdle || isCatchingUp ? locateOnset(part, group, start, period) : [];
   // Messages whose handling has failed are charged where it did. The other failures are the broker's drops.
   const dropped = Math.max(0, group.recent.failed - countInPeriod(period, part.nodes, 'failed'));
-  return spread(onset.length > 0 ? onset : held, (dropped + group.overdue + group.pending) * FAILURE_WEIGHT);
+  return spread(onset.length > 0 ? onset : held, start, (dropped + group.overdue + group.pending) * FAILURE_WEIGHT);
 }
 
 export function chargeBacklog(part: Part, period: Period, locator: Locator): readonly Charge[] {

@@ -2,11 +2,12 @@
 import type { Bottleneck } from '../../../../core/model/presentation/system.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { DEADLINE_MIN } from '../../../../core/model/work/judge.ts';
 import { sumOutages, type RunOutage } from '../../../../core/model/work/outages.ts';
 import { ALARM } from '../../../../core/model/work/score.ts';
 import { covers } from '../../../../core/model/work/state.ts';
 import { tableForEach, tableGet } from '../../../../core/util/table.ts';
-import { grouped } from '../../../../core/util/list.ts';
+import { grouped, maxBy } from '../../../../core/util/list.ts';
 import { chargeBacklog } from './backlog.ts';
 import { FAILURE_WEIGHT, isQueue, OUTAGE_SHARE, type Charge } from './charges.ts';
 import type { Locator } from './locate.ts';
@@ -121,6 +122,17 @@ function nameHoldUp(ranked: Ranked, parts: readonly Part[], { query }: Period, l
   };
 }
 
+/** Moves the fault that began the period's worst outage before the queue that it has left, which may do more harm. */
+function withOriginFirst(places: readonly Ranked[], { first, query }: Period): readonly Ranked[] {
+  if (!places[0] || !isQueue(places[0].place)) return places;
+  const outages = query.report.outages.filter(({ to }) => (to ?? Infinity) > first.time);
+  const from = maxBy(outages, ({ failed, late, overdue }) => failed + late + overdue)?.cause?.time ?? Infinity;
+  const isOrigin = ({ reason, caller, since }: Charge): boolean =>
+    (reason === 'down' || reason === 'paused' || caller !== null) && covers({ from, to: from + DEADLINE_MIN }, since);
+  const origins = places.flatMap((ranked) => ranked.charges.filter(isOrigin).map((place) => ({ ...ranked, place })));
+  return [...origins.slice(0, 1), ...places];
+}
+
 /**
  * The places at which a notable share of the work waited or failed, the worst first. The cause stands beside the clients'
  * figures, so once those show an outage, their requests come before any backlog of messages. Failed async calls are no
@@ -142,7 +154,7 @@ export function listHoldUps(parts: readonly Part[], period: Period, locator: Loc
     ...listNotable([...ofRequests, ...ofBacklogs]),
     ...listNotable(charges.filter((charge) => !isAwaited(charge))),
   ];
-  return notable.map((ranked) => nameHoldUp(ranked, parts, period, locator));
+  return withOriginFirst(notable, period).map((ranked) => nameHoldUp(ranked, parts, period, locator));
 }
 
 /**

@@ -11,8 +11,9 @@ import { service } from '../protocol.ts';
 import { FailureTracer, isFailure, type Causes } from './failures.ts';
 import { Locator, partName, SAMPLES_A_WINDOW, type RequestSite } from './locate.ts';
 
-/** `failedAt`: the time of the latest failure. */
+/** `since`: the time of the first charge. `failedAt`: that of the latest failure. */
 export type Charge = RequestSite & {
+  readonly since: Nanoseconds;
   readonly time: Nanoseconds;
   readonly failed: number;
   readonly failedAt: Nanoseconds;
@@ -50,10 +51,11 @@ const CALLS_A_SAMPLE = 8;
 /** A request that waits for a worker or a connection gets its turn; whatever holds those is charged in its place. */
 export const isQueue = ({ reason }: { readonly reason: string }): boolean => reason === 'waiting' || reason === 'pool';
 
-function charge(byPlace: Table<Charge>, place: RequestSite, time: Nanoseconds, failedAt?: Nanoseconds): Table<Charge> {
+/** @param time how long requests have waited at the place; null for a failure */
+function charge(byPlace: Table<Charge>, place: RequestSite, now: Nanoseconds, time: Nanoseconds | null): Table<Charge> {
   const { part, node, reason, caller, via, blocked } = place;
   const key = joinNames([node, caller ?? '', reason, via[0] ?? '', via.at(-1) ?? '']);
-  const before = tableGet(byPlace, key) ?? { time: 0, failed: 0, failedAt: 0, blocked: null };
+  const before = tableGet(byPlace, key) ?? { since: now, time: 0, failed: 0, failedAt: 0, blocked: null };
   // Built field by field: a spread that adds keys would cost a slow system a twentieth of its run time.
   return tableSet(byPlace, key, {
     part,
@@ -62,9 +64,10 @@ function charge(byPlace: Table<Charge>, place: RequestSite, time: Nanoseconds, f
     caller,
     via,
     blocked: blocked ?? before.blocked,
-    time: before.time + time,
-    failed: before.failed + Number(failedAt !== undefined),
-    failedAt: failedAt ?? before.failedAt,
+    since: before.since,
+    time: before.time + (time ?? 0),
+    failed: before.failed + Number(time === null),
+    failedAt: time === null ? now : before.failedAt,
   });
 }
 
@@ -102,7 +105,7 @@ export function sample(before: Charges, locator: Locator, event = 0): Charges {
     const stride = Math.max(1, calls.length / CALLS_A_SAMPLE);
     for (let at = stride / 2; at < calls.length; at += stride) {
       const place = locator.ofCall(node, calls[Math.floor(at)]!);
-      byPlace = charge(byPlace, place, stride * (time - before.sampledAt));
+      byPlace = charge(byPlace, place, time, stride * (time - before.sampledAt));
       if (place.reason !== 'usual' && stride > most) [held, most] = [place, stride];
     }
   }
@@ -118,6 +121,6 @@ export function chargeEvent(before: Charges, event: TapeEvent, worldView: WorldV
   const sampled = isDue ? sample(before, locator, event.event) : before;
   if (!hasFailed) return sampled;
   const tracer = new FailureTracer(sampled, event, locator);
-  const byPlace = tracer.trace().reduce((table, place) => charge(table, place, 0, event.time), sampled.byPlace);
+  const byPlace = tracer.trace().reduce((table, place) => charge(table, place, event.time, null), sampled.byPlace);
   return { ...sampled, byPlace, causes: tracer.causes };
 }
