@@ -134,6 +134,20 @@ describe('a fault is the cause, and not the queue that it leaves', () => {
   });
 });
 
+test('an answer that is under way at its timeout is not charged to its healthy link', () => {
+  const { kernel, report } = runYaml(`
+    parts:
+      users: { is: clients, rate: 40/s, timeout: 3s, calls: api }
+      api: { is: service, count: 2, workers: 4, timeout: 500ms, steps: [{ work: 5ms }, db, { publish: mq }] }
+      db: { is: database, workers: 4, work: 4ms }
+      mq: rabbitmq
+      worker: { is: service, count: 2, work: 3ms, consumes: mq }
+    events: [{ at: 6s, pause: api, for: 8s }]
+    until: 22s`);
+  const { cause, otherCauses } = kernel.folds.system(kernel.world, 'whole', report)!;
+  expect([cause!, ...otherCauses].map(({ name }) => name)).toEqual(['api', 'db']);
+});
+
 describe('the cause of harm behind the clients', () => {
   const causeOf = (parts: string, events: string) =>
     runYaml(`{ parts: { users: { is: clients, rate: 20/s, calls: api }, ${parts} }, events: [${events}], until: 16s }`)

@@ -15,8 +15,6 @@ import { findConsumerGroup, type Part, type Period } from './parts.ts';
 
 /** An instance or link with at least this fraction of its part's charges is named instead of the part. */
 const STANDS_OUT = 0.75;
-/** Timeouts are traced by sampling, so up to this fraction of a place's failures may be charged to another. */
-const MISPLACED = 0.02;
 
 const sum = (charges: readonly Charge[], of: (charge: Charge) => number = weigh): number =>
   charges.reduce((total, each) => total + of(each), 0);
@@ -168,6 +166,5 @@ export function listCauses(holdUps: readonly Bottleneck[], { first, last, query 
   if (query.period === 'recent' && !hasOutage && overdue === 0 && recent.onTime === 1) return [];
   const harmful = holdUps.filter((holdUp) => hasOutage || holdUp.failed > 0 || !isQueue(holdUp));
   const distinct = harmful.filter((holdUp) => harmful.find(({ name }) => name === holdUp.name) === holdUp);
-  const failedMin = Math.max(ALARM, MISPLACED * (distinct[0]?.failed ?? 0));
-  return distinct.filter(({ failed }, at) => at === 0 || failed >= failedMin);
+  return distinct.filter(({ failed }, at) => at === 0 || failed >= ALARM);
 }

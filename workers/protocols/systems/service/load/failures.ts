@@ -161,12 +161,16 @@ export class FailureTracer {
     const [locator, from] = [this.#locator, this.#node];
     const client = String(args.client ?? from);
     const request = Number(args.request ?? String(args.span).slice(from.length + 1));
+    const next = locator.contents(from).calls.find(({ node }) => nodes.includes(node!));
     const to =
       nodes.find((node) => locator.contents(node).bySpan.has(spanOf(client, request))) ??
-      locator.contents(from).calls.find(({ node }) => nodes.includes(node!))?.node ??
+      next?.node ??
       nodes.find((node) => locator.stopped(node)) ??
       nodes[0]!;
     const at = locator.time - durationInNote(Number(args.took ?? args.waited));
-    return locator.ofRequest(from, to, { client, request, at });
+    const place = locator.ofRequest(from, to, { client, request, at });
+    // A late answer crosses a healthy link too. The next oldest call shows where the time was lost.
+    const behind = place.caller !== null && next && locator.ofCall(from, next);
+    return behind && behind.reason !== 'usual' ? behind : place;
   }
 }
