@@ -1,4 +1,4 @@
-import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
+import { say, type FamilySteps, type StepNote } from '../../core/model/presentation/key-steps.ts';
 import { completeSteps, inA, inB } from '../shared/scenarios/key-steps.ts';
 import { kafkaSteps } from './key-steps/kafka.ts';
 import { mqttSteps } from './key-steps/mqtt.ts';
@@ -8,8 +8,19 @@ import { tracers } from './tracers.ts';
 
 const sessionTimeout = { en: 'a consumer’s session timeout', zh: '消费者会话超时' };
 
+/** An eager rebalance gives most partitions back to their readers. The news is a partition that has moved. */
+function findKeptPartitions(notes: readonly StepNote[]): StepNote[] {
+  const revocations = notes.filter(({ key }) => key === 'kafka.revoke');
+  const wasRevoked = ({ args: { node, partition }, event }: StepNote): boolean => {
+    const latest = revocations.findLast((each) => each.args['node'] === node && each.event.event < event.event);
+    return [latest?.args['partitions']].flat().includes(partition);
+  };
+  return notes.filter((note) => note.key === 'kafka.resume' && wasRevoked(note));
+}
+
 export const keySteps: FamilySteps = {
   tracers,
+  findOldNews: [findKeptPartitions],
   timers: {
     'kafka.fence': { en: 'the broker’s session timeout', zh: ' broker 会话超时' },
     'kafka.rebalance_silent': sessionTimeout,

@@ -44,6 +44,12 @@ test('the flood of an earlier crash is no step of a repair, although one LSA car
   expect(steps.join()).not.toContain('lost a neighbour');
 });
 
+test.each(['2s', '12s'])('after a consumer’s crash at %s, the last step is about its partition', async (at) => {
+  const steps = await stepsOf('broker-partitions', [`${at} crash c1`]);
+  expect(steps.at(-1)).toContain('orders-1');
+  expect(steps.join()).not.toMatch(/resumes reading[^.]*orders-2/);
+});
+
 test('the example for an endpoint is one of its own requests', async () => {
   const text = `
 parts:
