@@ -28,7 +28,7 @@ export const texts = {
   'follow.question.overdue': 'Why is this one overdue?',
   'follow.question.lost': 'How is this write lost?',
   'follow.stop': 'Stop following',
-  'follow.of.typical': 'A typical request, {from}–{to} s.',
+  'follow.of.typical': 'A typical request that succeeded at {from}–{to} s.',
   'follow.of.slowest': 'The slowest request that ended at {from}–{to} s.',
   'follow.of.waiting': 'A request that still waited at {to} s.',
   'follow.of.failed': 'A request that failed at {from}–{to} s.',

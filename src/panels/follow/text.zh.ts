@@ -27,7 +27,7 @@ export const texts = {
   'follow.question.overdue': '这一个为什么逾期？',
   'follow.question.lost': '这次写入是怎么丢的？',
   'follow.stop': '停止跟踪',
-  'follow.of.typical': '第 {from}–{to} 秒的典型请求：',
+  'follow.of.typical': '第 {from}–{to} 秒内成功的典型请求：',
   'follow.of.slowest': '第 {from}–{to} 秒结束的最慢请求：',
   'follow.of.waiting': '第 {to} 秒仍在等待的请求：',
   'follow.of.failed': '第 {from}–{to} 秒失败的请求：',
