@@ -1,10 +1,19 @@
-import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
+import { say, type FamilySteps, type StepNote } from '../../core/model/presentation/key-steps.ts';
 import { because, completeSteps, inA, inB, labelled, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 import { paxosTracer } from './paxos/tracer.ts';
 import { multiPaxosTracer } from './multi-paxos/tracer.ts';
 import { viewstampedTracer } from './viewstamped/tracer.ts';
 
+/** Only one retry becomes a step, so it has to be the one that the later steps go on with. */
+function findLostRetries(notes: readonly StepNote[]): StepNote[] {
+  const winner = notes.find(({ key }) => key === 'paxos.chosen')?.args['ballot'];
+  const retries = notes.filter(({ key }) => key === 'paxos.prepare-again');
+  const lost = retries.filter(({ args }) => args['ballot'] !== winner);
+  return lost.length < retries.length ? lost : [];
+}
+
 export const keySteps: FamilySteps = {
+  findOldNews: [findLostRetries],
   tracers: { paxos: paxosTracer, 'multi-paxos': multiPaxosTracer, viewstamped: viewstampedTracer },
   timers: {
     'multi-paxos.timer.election': { en: 'an election timeout', zh: '选举超时' },
@@ -41,10 +50,7 @@ export const keySteps: FamilySteps = {
       '{node+} {node+:promises|promise}, but {node+:tells|tell} {from}: “I have accepted {value}.”',
       '{node+} 作出承诺，并告诉 {from} 已接受过 {value}。',
     ),
-    'paxos.ask': say(
-      '{node} has enough promises for ballot {ballot}, and proposes {value}.',
-      '{node} 在第 {ballot} 轮得到足够的承诺，正式提议 {value}。',
-    ),
+    'paxos.ask': say('{node} has enough promises, and proposes {value}.', '{node} 得到足够的承诺，正式提议 {value}。'),
     'paxos.adopt': say(
       '{node} must propose {value}: for all it knows, that may be chosen already.',
       '在 {node} 看来，{value} 可能已被选定，所以必须提议它。',

@@ -161,6 +161,16 @@ test('a ping does not begin the convergence time anew', async () => {
   expect(await timeWith({ at: '10.8s', do: ping })).toBeCloseTo(await timeWith());
 });
 
+test('the retry that is a step is the one whose ballot wins', async () => {
+  const steps = await stepsOf('paxos-round', ['0s cut S1-S3', '15ms crash S4']);
+  expect(steps.filter((step) => step.includes('again'))).toEqual(['S2 tries again, with the higher ballot 7.']);
+});
+
+test('a step names no ballot that began as it does without the action', async () => {
+  const steps = await stepsOf('paxos-round', ['0s cut S1-S3', '15ms crash S4', '300ms restart S4']);
+  expect(steps[1]).toBe('S1 has enough promises, and proposes tea.');
+});
+
 test('proposers that reach a majority and agree on nothing are said to outbid each other', async () => {
   const answer = await answerTo('paxos-round', ['20ms crash S5', '100ms crash S4', '825ms restart S5']);
   expect(answer).toContain('S1, S2 keep outbidding');
