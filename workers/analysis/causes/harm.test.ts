@@ -102,6 +102,51 @@ test('the request that a repair spares is not one that another fault has hit', a
   expect(JSON.stringify(afterword)).not.toContain('api-2');
 });
 
+test('a restart is not said to spare a message the crash before it', async () => {
+  const all = actions(
+    [2 * SECOND, { kind: 'cut', link: 'broker-w1' }],
+    [6 * SECOND, { kind: 'crash', node: 'broker' }],
+    [9 * SECOND, { kind: 'restart', node: 'broker' }],
+  );
+  const { harm, afterword = [] } = await answerLast(all, await catalog.scenario('broker-work-queue'));
+  expect(harm).toBe('improves');
+  expect(JSON.stringify(afterword)).not.toContain('crashes');
+});
+
+test('a message that waits with or without a cut is not told of that cut', async () => {
+  const system = readShort(
+    `parts:
+  users: { is: clients, rate: 10/s, calls: api }
+  api: { is: service, count: 2, publishes: mq/jobs }
+  mq: { is: rabbitmq }
+  worker: { is: service, consumes: mq/jobs }
+until: 10s`,
+    registry,
+  ).scenario;
+  const all = actions([SECOND, { kind: 'pause', node: 'worker' }], [2 * SECOND, { kind: 'cut', link: 'api-1-mq' }]);
+  const afterword = JSON.stringify((await answerLast(all, system)).afterword);
+  expect(afterword).toContain('worker is frozen');
+  expect(afterword).not.toContain('is cut');
+});
+
+test('a loss at a cut that is repaired later is no example of what still goes wrong', async () => {
+  const run = (work: string) => {
+    const edited = readShort(
+      `parts:
+  users: { is: clients, rate: 20/s, calls: api, timeout: 200ms }
+  api: { is: service, work: ${work} }
+events: [{ at: 3s, cut: users-api, for: 500ms }]
+until: 5s`,
+      registry,
+    ).scenario;
+    const { interventions } = edited;
+    return Tape.start({ scenario: edited, registry, seed: 1, interventions }, new KeyframeStore());
+  };
+  const wording = await catalog.keySteps({ families: [], protocols: ['service'] });
+  const { harm, afterword } = finish(answerTapes(run('5ms'), run('5.1ms'), null, wording));
+  expect([harm, afterword]).toEqual(['remains', undefined]);
+});
+
 test.each(['{ call: redis, otherwise: db }', '{ call: redis, optional: true }, { call: db }'])(
   'a dead part that a request gets past is not why it fails: %s',
   async (steps) => {

@@ -5,7 +5,7 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { RunDifference } from '../../core/model/presentation/answer.ts';
 import type { FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import { isNamed } from '../../core/model/work/account.ts';
+import { isNamed, isRepair } from '../../core/model/work/account.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { follow } from '../follow/follow.ts';
@@ -45,7 +45,7 @@ function findHarmed(usual: readonly Fate[], changed: readonly Fate[], from: Nano
  * A bad unit that began in the latter half of the work: the earlier ones may only have awaited a repair's effect.
  * Without new work, one that the change has not helped. After a recovery, none.
  */
-function findRemaining(changed: readonly Fate[], { from, harm, sentences }: RunDifference): Fate[] {
+function findRemaining(changed: readonly Fate[], from: Nanoseconds, { harm, sentences }: RunDifference): Fate[] {
   if (sentences.some(({ key }) => key.startsWith('answer.outage.ends'))) return [];
   const begun = changed.filter(({ since }) => since >= from).sort((a, b) => a.since - b.since);
   const unhelped = changed.filter(
@@ -69,7 +69,7 @@ const listFailed = (fates: readonly Fate[]): Fate[] => fates.filter(({ how }) =>
 
 /** Units with the fate that the answer tells of, and their part in that answer. */
 function findExamples([usual, changed]: readonly [Fates, Fates], answer: RunDifference) {
-  const { harm, from } = answer;
+  const { harm, from, until } = answer;
   const before = listOfGroup(usual, answer);
   const now = listOfGroup(changed, answer);
   if (harm === 'fails' || harm === 'waits') {
@@ -86,11 +86,14 @@ function findExamples([usual, changed]: readonly [Fates, Fates], answer: RunDiff
     const units = findHarmed(before, harm === 'waits' ? late : alike, from);
     return { units: units.length > 0 ? units : findHarmed(before, alike, from), role: 'harmed' } as const;
   }
-  const units = harm ? findRemaining(now, answer) : [];
+  // A unit from before the last repair does not show what still goes wrong.
+  const repairs = changed.kernel.setup.interventions.filter((each) => isRepair(each.do) && each.at.time <= until);
+  const units = harm ? findRemaining(now, Math.max(from, repairs.at(-1)?.at.time ?? 0), answer) : [];
   if (units.length === 0 && harm === 'improves') {
     // The same unit may have another name in each run, so only the counts show that a failure is spared.
     const failsLess = listFailed(now).length < listFailed(before).length;
-    const alike = before.filter(({ how }) => (how === 'failed') === failsLess);
+    // What a unit has met before the change, it has met in both runs.
+    const alike = before.filter(({ how, since }) => since >= from && (how === 'failed') === failsLess);
     return { units: findHarmed(now, alike, from), role: 'spared' } as const;
   }
   return { units, role: 'remaining' } as const;
@@ -123,7 +126,7 @@ function* followExample(
   const [source, words] = role === 'spared' ? [unchanged, { ...wording, timers: {} }] : [tape, wording];
   let followed: Followed | null = null;
   for (const unit of units) {
-    followed = yield* follow(source, { unit, hasActed: false, suspects }, words, until);
+    followed = yield* follow(source, { unit, hasActed: false, suspects }, words, until, unchanged.setup.interventions);
     if (!targets || earlier.length === 0 || meetsTarget(followed, targets)) break;
     // What another fault does to a unit is nothing that this repair spares it.
     const hitEarlier = earlier.flatMap((each) => listHit(each.do));

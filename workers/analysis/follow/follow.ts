@@ -1,7 +1,7 @@
 /** Follows one unit of work by replay: its steps, its fate with the reason, and where its time went. */
 import type { Followed, FollowQuery } from '../../core/contract/follow.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import type { AddressedIntervention } from '../../core/model/intervention.ts';
+import { listHit, type AddressedIntervention } from '../../core/model/intervention.ts';
 import type { EventPlace } from '../../core/model/presentation/answer.ts';
 import type { FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import type { InEachLanguage } from '../../core/model/presentation/language.ts';
@@ -139,11 +139,11 @@ function chooseFaults({ suspects }: Run, atStart: readonly WordedFact[], lasting
   return atStart.flatMap((fault) => narrowFault(fault, suspects));
 }
 
-/** Leaves out the nearby faults that are no suspect's, unless they are the only reason. */
-function withoutOtherFaults({ suspects }: Run, reasons: readonly FateReason[]): readonly FateReason[] {
-  const own = reasons.flatMap<FateReason>((reason) =>
-    suspects && isFault(reason) ? narrowFault(reason, suspects) : reason,
-  );
+/** An example names the nearby faults of its suspects, or else the earlier ones; others only as its sole reason. */
+function withoutOtherFaults({ isAboutDelay, suspects, earlier }: Run, reasons: readonly FateReason[]) {
+  if (!isAboutDelay) return reasons;
+  const blamed = suspects ?? earlier.flatMap((each) => listHit(each.do));
+  const own = reasons.flatMap<FateReason>((reason) => (isFault(reason) ? narrowFault(reason, blamed) : reason));
   return own.length > 0 ? own : reasons;
 }
 
