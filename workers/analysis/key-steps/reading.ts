@@ -77,7 +77,8 @@ function* readToRecovery(kernel: Kernel, sentences: Sentences, { from, to }: Per
     const isInOutage = folds.report(world, world.time)?.outages.at(-1)?.to === null;
     return !isInOutage;
   });
-  return { ...run, calm: findCalm(run, kernel, from) };
+  // Without work nothing differs by chance, and timers may bring news long after a recovery.
+  return wasIdle ? run : { ...run, calm: findCalm(run, kernel, from) };
 }
 
 /** The time from after a recovery until the next action, in which two runs differ only by chance. */

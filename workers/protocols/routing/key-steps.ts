@@ -49,7 +49,7 @@ const viaNeighbour = [
 
 /**
  * A repair lets old news spread on: in an LSA that its origin has issued earlier or issues anyway, or in a new LSA
- * that still lacks a neighbour. Routes that are computed before any new LSA follow from old news too.
+ * that still lacks a neighbour. A recomputation is old news too, until a new LSA has changed some route.
  */
 function findOldLsas<Note extends StepNote>(notes: readonly Note[], isUsual: (note: Note) => boolean): Note[] {
   const lsaOf = ({ args: { node, origin = node, sequence } }: StepNote): string => JSON.stringify([origin, sequence]);
@@ -59,7 +59,9 @@ function findOldLsas<Note extends StepNote>(notes: readonly Note[], isUsual: (no
   const losers = own.flatMap(({ key, args }) => (key === 'link-state.originate-lost' ? [args['node']] : []));
   const isOldLoss = ({ key, args }: StepNote) => key === 'link-state.learn-lost' && !losers.includes(args['origin']);
   const firstIssue = own[0]?.event.event ?? 0;
-  const early = notes.filter(({ key, event }) => key.startsWith('link-state.spf') && event.event < firstIssue);
+  const spfs = notes.filter(({ key }) => key.startsWith('link-state.spf'));
+  const firstChange = spfs.find(({ args, event }) => 'changed' in args && event.event >= firstIssue);
+  const early = spfs.filter(({ event }) => event.event < (firstChange?.event.event ?? firstIssue));
   return [...early, ...numbered.filter((note) => !issued.has(lsaOf(note)) || isOldLoss(note))];
 }
 

@@ -50,6 +50,20 @@ test.each(['2s', '12s'])('after a consumer’s crash at %s, the last step is abo
   expect(steps.join()).not.toMatch(/resumes reading[^.]*orders-2/);
 });
 
+test('the steps of a frozen router go on beyond the end of an earlier outage', async () => {
+  const steps = await stepsOf('routing-nsfnet', ['2s cut TX-GA', '4s pause MD']);
+  expect(steps.slice(-3).join()).toMatch(/without the lost neighbour.*recompute routes/);
+});
+
+test.each([
+  ['a repair that ends the outage at once', ['5s cut DNVR-KSCY', '8s restore DNVR-KSCY'], 15],
+  ['a restart', ['12s crash KSCY', '20s restart KSCY'], 25],
+])('after %s, the recomputation that restores the route is a step', async (_case, actions, second) => {
+  const { keySteps } = await tryActions('routing-abilene', actions);
+  const { time } = keySteps.find(({ text }: { text: string }) => text.includes('recompute routes')) ?? {};
+  expect(Math.floor(time / 1e9)).toBe(second);
+});
+
 test('the example for an endpoint is one of its own requests', async () => {
   const text = `
 parts:
