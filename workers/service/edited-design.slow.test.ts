@@ -256,6 +256,23 @@ test('a step tells that the control plane starts a crashed instance again', asyn
   expect(JSON.stringify(steps)).toContain('The control plane starts api-1.');
 });
 
+test('a step tells that restart also if a rolling update starts other instances', async () => {
+  const events = [{ at: '10s', 'rolling-update': 'api' }];
+  const { act, simulator, run } = await open({ ...shop({ count: 2, restartBackOff: '10s' }), events, until: '20s' });
+  const { branch } = await act(crash('api-1'));
+  const { steps } = (await simulator.keySteps(run, branch))!;
+  expect(JSON.stringify(steps)).toContain('The control plane starts api-1.');
+});
+
+test('an added event is the user’s action, also at the time of an earlier one', async () => {
+  const design = shop({ count: 2 });
+  const { act, edit, simulator, run } = await open(design);
+  await act({ kind: 'pause', node: 'api-2' });
+  const { branch } = await edit({ ...design, events: [{ at: '1s', crash: 'api-1' }] });
+  const { steps } = (await simulator.keySteps(run, branch))!;
+  expect(JSON.stringify(steps)).toContain('"api-1 crashes."');
+});
+
 test('the steps of a run that a setting has reopened begin with that change, and label the scripted faults', async () => {
   const simulator = createSimulator(catalog);
   const { run } = valueOf(await simulator.open({ scenario: 'broker-work-queue', set: { prefetch: 1 } }));

@@ -24,8 +24,8 @@ const hasSameEffect = (a: AddressedIntervention, b: AddressedIntervention): bool
   a.at.time === b.at.time && a.at.done === b.at.done && isSameJson(a.do, b.do);
 
 /** The interventions of a run that the other has too. */
-export const listShared = (run: Setup, other: Setup): AddressedIntervention[] =>
-  run.interventions.filter((each) => other.interventions.some((like) => hasSameEffect(each, like)));
+export const listShared = (run: Setup, other: Setup, isSame = hasSameEffect): AddressedIntervention[] =>
+  run.interventions.filter((each) => other.interventions.some((like) => isSame(each, like)));
 
 /** The address from which two runs differ. */
 export function findParting(a: Setup, b: Setup): Address {

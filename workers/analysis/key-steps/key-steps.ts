@@ -6,6 +6,7 @@ import { listAnswerSlots } from '../../core/model/presentation/answer.ts';
 import { KEY_STEPS_MAX, type NamedStep } from '../../core/model/presentation/key-steps.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import { answerLimit, changesRun, type Suggestion } from '../../core/model/presentation/suggestion.ts';
+import { isSameAction } from '../../core/model/same-action.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { firstDifference, type Pausable, type Tape } from '../../core/tape/tape.ts';
@@ -78,7 +79,7 @@ function findActions(
   if (unedited && !areAllOne) {
     return unedited.map((tape, run) => ({
       at: findParting(tape.setup, tapes[run]!.setup),
-      without: tape.setup.interventions,
+      without: listShared(tapes[run]!.setup, tape.setup, isSameAction),
       unedited: tape,
     }));
   }

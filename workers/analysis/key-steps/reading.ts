@@ -20,7 +20,7 @@ const EVENTS_MAX = 30_000;
 /** A user's action in one run. */
 export type Action = {
   readonly at: Address;
-  /** The interventions of the run without it. */
+  /** The other interventions of its run. */
   readonly without: readonly AddressedIntervention[];
   /** The run without it, if it has edited the design. */
   readonly unedited?: Tape;
@@ -100,17 +100,17 @@ export function* readWithAndWithout(
   // A recovery is awaited only after a user's action: it needs the metrics.
   const folds = action ? 'metrics' : 'invariants';
   const { setup } = tape;
-  function* start(origin: Tape, interventions: Action['without']): Pausable<Kernel> {
+  function* start(origin: Tape, interventions = origin.setup.interventions): Pausable<Kernel> {
     const kernel = yield* kernelBefore(origin, at.time, { folds, interventions });
     yield* runTo(kernel, at);
     return kernel;
   }
-  const changed = yield* start(tape, setup.interventions);
+  const changed = yield* start(tape);
   const end = Math.min(to, deadlineAfter(from, setup.scenario));
   const run = yield* action ? readToRecovery(changed, sentences, { from, to }) : read(changed, sentences, end);
   if (!action && run.happenings.every(({ source }) => source !== 'action')) return { setup, action, run };
   const earlier = action?.without ?? setup.interventions.filter((each) => each.at.time < from);
-  const unchanged = yield* start(action?.unedited ?? tape, earlier);
+  const unchanged = yield* action?.unedited ? start(action.unedited) : start(tape, earlier);
   const without = yield* read(unchanged, sentences, run.until);
   const results = action ? listResults(changed, unchanged, run.until) : [];
   const result = results.find(({ isUnchanged }) => !isUnchanged)?.sentence?.args;

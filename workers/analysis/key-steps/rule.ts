@@ -98,10 +98,8 @@ function explain(
   if (like && valuesIn(like, shown) === valuesIn(step, shown)) return { why: usuallyAt(like.event.time) };
   if (input.kind !== 'intervention' || step.source === 'note' || !step.wording) return {};
   const isThis = ({ id }: AddressedIntervention): boolean => id === input.intervention.id;
-  // An edit may give an event other targets and ids, or add one, which is then the user's action.
-  const wasPlanned = action.without.some(({ at }) => at.time === step.event.time);
-  if (wasPlanned && setup.scenario.interventions.some(isThis)) return { says: asScripted(step.wording.says) };
-  if (action.without.some(isThis)) return { says: asEarlierAction(step.wording.says) };
+  const label = setup.scenario.interventions.some(isThis) ? asScripted : asEarlierAction;
+  if (action.without.some(isThis)) return { says: label(step.wording.says) };
   // An action that the scenario would take itself only comes sooner, which explains why so little differs.
   const usual = without?.happenings.find(({ key, args }) => key === step.key && hitBy(args) === hitBy(step.args));
   if (usual && !occursIn(run)(usual)) return { why: usuallyAt(usual.event.time) };

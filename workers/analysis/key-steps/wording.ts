@@ -46,7 +46,7 @@ export type Worded = Happening & {
   readonly slots: ReturnType<typeof slotsOf>;
   /** Its sentence, or else its key and form. */
   readonly kind: string;
-  /** Its kind, and whom it is about: its node, or in a sentence that lists nodes, the names that they share. */
+  /** Its kind, and whom it is about: its node, or for a note whose sentence lists nodes, the names that they share. */
   readonly topic: string;
 };
 
@@ -63,7 +63,8 @@ export function withWording(happening: Happening, sentences: Sentences): Worded 
   // The notes of a user's code carry their key in `args`.
   const variant = args['en' in args ? 'key' : 'form'] ?? '';
   const kind = wording ? textInLanguage('en', wording.says) : `${key} ${String(variant)}`;
-  const about = slots.listed.includes('node') ? slots.same.map((slot) => args[slot]).filter(isName) : args['node'];
+  const isShared = source === 'note' && slots.listed.includes('node');
+  const about = isShared ? slots.same.map((slot) => args[slot]).filter(isName) : args['node'];
   return { source, key, args, event, wording, slots, kind, topic: `${kind} ${String(about)}` };
 }
 
