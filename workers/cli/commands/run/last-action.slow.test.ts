@@ -487,6 +487,13 @@ test('a last action that does nothing is said to have no effect', async () => {
   expect(await errorOf(crash('1s'))).toBe('');
 });
 
+test('an action that does nothing is said to have no effect, also at the instant of another step', async () => {
+  const file = temporaryFile('actions.json', JSON.stringify([{ at: '10ms', do: { kind: 'restart', node: 'S3' } }]));
+  expect((await say(['try', 'paxos-round', '--with', file])).error).toContain(
+    'The last action of --with has no effect',
+  );
+});
+
 test('the recovery of the clients is told although an earlier fault keeps a consumer behind', async () => {
   const system = `parts:
   users: { is: clients, rate: 10/s, calls: api }

@@ -1,6 +1,6 @@
 /** Plays a list of actions through the page's simulator, and asks it about the last. */
 import type { Answered } from '../../../analysis/answer/answer.ts';
-import { listHit, type AddressedIntervention } from '../../../core/model/intervention.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { InputError } from '../../../io/text/input-error.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
@@ -36,9 +36,10 @@ export async function answerLastAction(
     const sent = actions.filter((action) => action.do.kind === 'request').map(({ id }) => id);
     const followed = await simulator.follow(run, branch, { sent });
     const { steps } = followed ?? endAtAnswer((await simulator.keySteps(run, branch))!, [answer]);
-    // By the rule, an action on a node or link is its own first step, unless it does nothing.
-    const isOwnStep = !answer.isSuggested && !followed && listHit(actions.at(-1)!.do).length > 0;
-    const doesNothing = isOwnStep && steps[0]?.first.time !== answer.from;
+    const { marks } = await simulator.index(run, branch);
+    // The interventions of one entry of the file share its address.
+    const last = actions.filter(({ at }) => at === actions.at(-1)!.at);
+    const doesNothing = last.every(({ id }) => marks.find((mark) => mark.id === id)?.applied === false);
     return { answered, steps, followed, isSuggested: answer.isSuggested, doesNothing };
   } finally {
     await simulator.close(run);
