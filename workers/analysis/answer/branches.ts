@@ -27,10 +27,10 @@ const hasSameEffect = (a: AddressedIntervention, b: AddressedIntervention): bool
 export const listShared = (run: Setup, other: Setup, isSame = hasSameEffect): AddressedIntervention[] =>
   run.interventions.filter((each) => other.interventions.some((like) => isSame(each, like)));
 
-/** The address from which two runs differ. */
-export function findParting(a: Setup, b: Setup): Address {
-  if (!isSameRun(a.scenario, b.scenario)) return BEGINNING;
-  return firstDifference(a.interventions, b.interventions, hasSameEffect)?.address ?? BEGINNING;
+/** The address of the first action in which two runs of one design differ; undefined for two designs. */
+export function findParting(a: Setup, b: Setup): Address | undefined {
+  if (!isSameRun(a.scenario, b.scenario)) return undefined;
+  return firstDifference(a.interventions, b.interventions, hasSameEffect)?.address;
 }
 
 /** Null where the settings do not fit the scenario. */

@@ -7,6 +7,7 @@ import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { Fates } from '../follow/units.ts';
 import { answerChange, type Answered } from '../answer/answer.ts';
 import { dropsSuggested, findParting } from '../answer/branches.ts';
+import { BEGINNING } from '../runs/run.ts';
 import { findCause } from './harm.ts';
 
 /**
@@ -19,7 +20,7 @@ export function* answerTapes(
   asked: { readonly suggestion: Suggestion; readonly from: Address } | null,
   wording: FamilySteps,
 ): Pausable<Answered & { readonly isSuggested: boolean }> {
-  const from = asked?.from ?? findParting(unchanged.setup, changed.setup);
+  const from = asked?.from ?? findParting(unchanged.setup, changed.setup) ?? BEGINNING;
   const dropping = asked?.suggestion.in === 'A' && asked.suggestion.compares ? unchanged : changed;
   const isSuggested = asked !== null && (yield* dropsSuggested(dropping, asked.suggestion, from));
   const starts = [yield* kernelBefore(unchanged, from.time), yield* kernelBefore(changed, from.time)] as const;

@@ -78,7 +78,7 @@ function findActions(
 ): Action[] | undefined {
   if (unedited && !areAllOne) {
     return unedited.map((tape, run) => ({
-      at: findParting(tape.setup, tapes[run]!.setup),
+      at: findParting(tape.setup, tapes[run]!.setup) ?? BEGINNING,
       without: listShared(tapes[run]!.setup, tape.setup, isSameAction),
       unedited: tape,
     }));
@@ -102,7 +102,7 @@ function findActions(
 function findActionsBetween(request: StepsRequest): Action[] | undefined {
   const [a, b] = request.tapes.map(({ setup }) => setup) as [Setup, Setup];
   const at = findParting(a, b);
-  if (at === BEGINNING) return findActions(request, true);
+  if (!at) return findActions(request, true);
   return [listShared(a, b), listShared(b, a)].map((without) => ({ at, without }));
 }
 
