@@ -155,6 +155,15 @@ describe('named steps', () => {
     expect(en).toEqual(['S4 leads.']);
   });
 
+  test.each([
+    ['balance-closed-loop', {}],
+    ['balance-closed-loop', undefined],
+    ['message-broadcast', undefined],
+  ])('of %s tell A and B apart by more than a number', async (id, change) => {
+    const told = (await tell(id, change)).en.map((text) => text.replace(/^\[.\] |\b\d+/g, ''));
+    expect(told).toEqual([...new Set(told)]);
+  });
+
   test('give way to the rule if one does not occur', async () => {
     const { en, missing } = await tell('raft-election', {}, [{ note: 'raft.snapshot' }]);
     expect(missing).toEqual({ note: 'raft.snapshot' });

@@ -21,6 +21,10 @@ const nextEight = step(
   'The next requests go to {target*}.',
   '接下来的请求依次分给 {target*}。',
 );
+const shortQueue = [
+  'S4 gets fewer requests, so its queue stays short: {waiting}.',
+  'S4 分到的请求更少，队列一直很短，现在只有 {waiting} 个。',
+] as const;
 
 /** A policy's arithmetic up to its choice, with short hashes. Of many compared servers, only the choice. */
 function pickLabel({ arithmetic }: NoteArgs): StepLabel {
@@ -234,12 +238,7 @@ export const keySteps: FamilySteps = {
           'S4 gets a quarter of the requests and cannot serve them: {waiting} wait.',
           'S4 分到四分之一的请求，处理不过来，已有 {waiting} 个在排队。',
         ),
-        inB(
-          'balance.queue',
-          { node: 'S4', since: 8 },
-          'S4 gets fewer requests, so its queue stays short: {waiting}.',
-          'S4 分到的请求更少，队列一直很短，现在只有 {waiting} 个。',
-        ),
+        inB('balance.queue', { node: 'S4', since: 8 }, ...shortQueue),
       ],
     },
     'balance-two-choices': {
@@ -275,12 +274,12 @@ export const keySteps: FamilySteps = {
           '{client} 收到上一个应答，才发下一个请求。',
         ),
         inA('balance.queue', { node: 'S4', waiting: 6 }),
-        inB('balance.queue', { node: 'S4', since: 3.3 }),
+        inB('balance.queue', { node: 'S4', since: 3.3 }, ...shortQueue),
       ],
       steps: [
         step('balance.arrive', 'Clients send without waiting for answers.', '客户端不等应答，持续发送请求。'),
         inA('balance.queue', { node: 'S4', since: 9 }),
-        inB('balance.queue', { node: 'S4', since: 9 }),
+        inB('balance.queue', { node: 'S4', since: 9 }, ...shortQueue),
       ],
     },
     'balance-herd': {

@@ -162,9 +162,8 @@ export const keySteps: FamilySteps = {
     'message-broadcast': {
       steps: [
         inA('patterns.send'),
-        inA('patterns.pass', { since: 0.1 }),
+        step('patterns.pass', { since: 0.104 }),
         inA('patterns.known', { since: 0.11 }),
-        inB('patterns.pass', { since: 0.104 }),
         inB(
           'patterns.handle',
           { since: 0.15, notes: 7 },
