@@ -21,8 +21,13 @@ import { whenInView } from './embed/in-view.ts';
 import { App } from './App.tsx';
 import { ErrorBoundary } from './shell/ErrorBoundary.tsx';
 import { removeSplash, whenLoaded } from './shell/first-load.ts';
-import { keepPage } from './shell/offline.ts';
 import { nameFirstRoute } from '../run/persistence/route.ts';
+
+/** Fails only where the server is out of reach, and then nothing could be cached anyway. */
+async function keepOffline(element: HTMLElement): Promise<void> {
+  await whenLoaded(element);
+  await (await import('./shell/offline.ts')).keepPage(import.meta.url);
+}
 
 async function start(element: HTMLElement): Promise<void> {
   nameFirstRoute();
@@ -37,7 +42,7 @@ async function start(element: HTMLElement): Promise<void> {
     new Promise((missing) => failedImports.subscribe(missing)),
   ]);
   void removeSplash(element);
-  if (import.meta.env.PROD && !embedding) void whenLoaded(element).then(() => keepPage(import.meta.url));
+  if (import.meta.env.PROD && !embedding) keepOffline(element).catch(() => {});
   createRoot(element).render(
     <StrictMode>
       <ErrorBoundary>

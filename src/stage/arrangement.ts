@@ -31,7 +31,6 @@ import type { SearchView } from './scene/search-view.ts';
 import type { LaneView } from './scene/lane-view.ts';
 import { project, identity, type Transform, svgTransform } from './layout/transform.ts';
 import type * as GapModule from './layout/gap.ts';
-import { meshLayout } from './layout/mesh.ts';
 
 /** Marks are added in batches of at least this size, so that a thousand nodes do not block the page. */
 const PORTION = 60;
@@ -49,10 +48,10 @@ const EDGE = 20;
 const LANE_TOPS = [0, 8, 16, 28, 44, 0];
 
 /** Nodes in lanes need no forces, so these are loaded on use. */
-let layOut: typeof LayoutModule.layOut | undefined;
+let forceLayout: typeof LayoutModule | undefined;
 
 async function loadForceLayout(): Promise<void> {
-  ({ layOut } = await importWithRetry(() => import('./layout/layout.ts')));
+  forceLayout = await importWithRetry(() => import('./layout/layout.ts'));
 }
 
 /** Loaded when a node first joins a network. */
@@ -201,7 +200,7 @@ export class Arrangement {
       this.takeUp(new Scene(nodes, links, sheet.positions), this.scene.nodes.length === 0);
       return;
     }
-    if (!layOut) {
+    if (!forceLayout) {
       this.rebuildAfter(loadForceLayout());
       return;
     }
@@ -210,13 +209,13 @@ export class Arrangement {
     const hasGrown = !sheet.moved && unplaced > 0;
     if (
       unplaced > nodes.length / 2 ||
-      (hasGrown && !sheet.places && !nodes[0]!.drawn && meshLayout(nodes, links, clients))
+      (hasGrown && !sheet.places && !nodes[0]!.drawn && forceLayout.meshLayout(nodes, links, clients))
     ) {
       const spread = this.size.width < ROOMY_WIDTH ? STRETCH : 1;
       // Lay out only the drawn nodes. Those that joined later go into the gaps, as they did when they joined.
       const drawn = nodes.filter((node) => node.drawn);
       const laidOut = drawn.length > nodes.length / 2 && nodes.length <= LABELLED_MAX ? drawn : nodes;
-      this.stops.layout = layOut(
+      this.stops.layout = forceLayout.layOut(
         laidOut,
         links,
         ({ positions, places }) => {

@@ -1,13 +1,8 @@
 import { useEffect, useState } from 'react';
 import type { Simulator } from '../../../workers/service/contract.ts';
 import { download } from '../../base/ui/download.ts';
-import {
-  announceRuns,
-  askForPersistence,
-  onRunsChanged,
-  recentRuns,
-  withRecent,
-} from '../../run/persistence/run-list.ts';
+import { announceRuns, askForPersistence, onRunsChanged } from '../../run/persistence/run-changes.ts';
+import { recentRuns, withRecent } from '../../run/persistence/run-list.ts';
 import { exportRuns } from '../../run/persistence/runs-file.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 import type { TextKey } from '../../base/i18n/keys.ts';

@@ -1,18 +1,30 @@
-import type { ComponentProps, ReactNode } from 'react';
+import { use, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { AnswerCard } from '../../panels/answer/AnswerCard.tsx';
 import { DesignCard, offersWeakSpots } from '../../panels/weak-spots/DesignCard.tsx';
+import { CompareContext } from '../../run/session/compare-context.ts';
 import { useRuns } from '../../run/state/runs.ts';
+import type { Session } from '../../run/state/types.ts';
+import { NavigationContext } from '../routing/navigation.ts';
 
 /** The answer, and below it the questions about the whole design. The list of weak spots takes the answer's place. */
-export function AnswerColumn(props: ComponentProps<typeof AnswerCard>): ReactNode {
-  const { session } = props;
+export function AnswerColumn({ session }: { readonly session: Session }): ReactNode {
+  const { settle } = use(NavigationContext);
+  const source = use(CompareContext).session?.source;
+  const { before, request: { set = {} } = {} } = source?.kind === 'scenario' ? source : {};
+  const { seed, bugs } = session.store.getState().info.scenario;
+  // Side-by-side runs must have the same seed and bug switches.
+  const canCompare = before?.seed === seed && before.bugs.join() === bugs.join();
+  const compareSettings = (): void => {
+    const { suggestion: _suggestion, opening, ...scenario } = before!;
+    settle({ scenario: { ...scenario, opening: { ...opening, beside: set } } });
+  };
   const isAlone = useRuns(session).length < 2;
   const isOffered = useStore(session.store, offersWeakSpots) && isAlone;
   const showsList = useStore(session.store, ({ showsWeakSpots }) => showsWeakSpots === true) && isOffered;
   return (
     <>
-      {showsList ? null : <AnswerCard {...props} />}
+      {showsList ? null : <AnswerCard session={session} compareSettings={canCompare ? compareSettings : undefined} />}
       {isOffered ? <DesignCard session={session} /> : null}
     </>
   );

@@ -32,7 +32,6 @@ import { isServed } from '../../run/code/addresses.ts';
 import { awaitedCode } from '../../run/code/awaited-code.ts';
 import { isEditingLesson } from '../../run/state/lesson.ts';
 import { useMedia } from '../../base/ui/useMedia.ts';
-import { RunAnswer } from './RunAnswer.tsx';
 
 const Said = lazyComponent(() => import('../../dialogs/share/SharedComment.tsx'), 'SharedComment');
 const Warnings = lazyComponent(() => import('./Warnings.tsx'), 'Warnings');
@@ -179,6 +178,8 @@ export function FullScreen({ session, first, pair }: ScreenProps): ReactNode {
   const isCode = useStore(session.store, hasCode);
   const isEditing = useStore(session.store, isEditingLesson);
   const calm = useStore(session.store, (state) => state.calm ?? false);
+  // A lesson asks its own questions, and nothing can be changed in a recorded run.
+  const hasAnswer = useStore(session.store, ({ lesson, info }) => !lesson && !info.fixed);
   const deferredUi = useDeferredUi(session);
   const writesCode = writing && isCode;
   const isWide = useMedia(WIDE) && !writesCode;
@@ -205,7 +206,7 @@ export function FullScreen({ session, first, pair }: ScreenProps): ReactNode {
   useEffect(() => showDetailsOnDemand(session), [showDetailsOnDemand, session]);
   useEffect(() => (main.current ? keepFocus(main.current, hadFocus) : undefined), [keepFocus]);
   const sheet = showsParts ? <SystemSheet session={session} /> : null;
-  const answer = <RunAnswer session={session} Card={deferredUi.AnswerColumn} />;
+  const answer = <RetryBoundary>{hasAnswer ? <deferredUi.AnswerColumn session={session} /> : null}</RetryBoundary>;
   return (
     <OpenMenuContext value={open}>
       <div className={classes('app', { compares: pair !== null, calm })}>

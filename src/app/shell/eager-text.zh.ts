@@ -1,18 +1,7 @@
 export const texts = {
-  'app.brand': 'Netsplit，全部场景',
   'app.run': '运行 {run}',
-  'app.theme.light': '浅色主题',
-  'app.theme.dark': '深色主题',
-  'app.not-kept': '浏览器的存储已满或已禁用，无法保存运行。如需保留这次运行，请保存为文件。',
-  'app.save-draft': '保存草稿',
-  'app.draft-aside': '这次修改基于上一份没有错误的文本。撤销即可找回你的草稿。',
-  'app.outdated': '这是较早的状态：后来的改动浏览器没能存下。',
-  'app.kept-unreadable': '无法读取保存在这里的运行，因此从头开始。原来的运行仍在场景总览里。',
   'app.file-missing':
     '这个浏览器里没有该地址对应的文件：它可能已被删除、是在别的浏览器里打开的，或者当时没能存下。请重新打开文件。',
-  'app.bad-at': '地址里的“at={value}”无法识别，已忽略。请写时间（如 at=4.5s）或步数（如 at=611）。',
-  'app.bad-paused': '地址里的“paused={value}”无法识别。只写“paused”即可；要指定时间，请用 at=4.5s。',
-  'app.no-answer': '页面上有一项内容没能算出来：{reason}。',
   'app.all-scenarios': '全部场景',
   'app.opening': '正在打开…',
   'app.task.run': '正在计算',
@@ -23,9 +12,6 @@ export const texts = {
   'app.no-worker': '模拟器没有启动：{reason}。',
   'app.failed': '页面出错，无法继续：{reason}。',
   'app.failed.reload': '重新加载',
-  'app.newer': 'Netsplit 有新版本了。',
-  'app.newer.reload': '重新加载，换用新版本',
-  'app.newer.later': '以后再说',
   'open.file': '打开文件',
   'open.pasted': '粘贴的文字',
 } as const;

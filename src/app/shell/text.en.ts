@@ -1,4 +1,4 @@
-/** Texts of the bar, its menus and the drawer’s page names. They load after the first picture. */
+/** Texts of the bar, its menus, notices and the drawer’s page names. They load after the first picture. */
 export const texts = {
   'app.scenarios': 'Scenarios',
   'app.find-scenario': 'Find a scenario…',
@@ -57,4 +57,20 @@ export const texts = {
   'drawer.name.branches': 'Branches',
   'drawer.name.checks': 'Checks',
   'drawer.name.metrics': 'Metrics',
+  'app.brand': 'Netsplit, all scenarios',
+  'app.theme.light': 'Light theme',
+  'app.theme.dark': 'Dark theme',
+  'app.not-kept':
+    'This browser cannot store runs: its storage is full or turned off. Save this run as a file to keep it.',
+  'app.save-draft': 'Save the draft',
+  'app.draft-aside': 'This change was made to the last text without errors. Undo brings your draft back.',
+  'app.outdated': 'This is an earlier state of the run: the browser could not store your later changes.',
+  'app.kept-unreadable': 'The run that was kept here cannot be read, so it starts afresh. It is still in the gallery.',
+  'app.bad-at':
+    'The address has “at={value}”, which is ignored. Give a time, such as at=4.5s, or a step, such as at=611.',
+  'app.bad-paused': 'The address has “paused={value}”. Write “paused” alone, or give a time with at=4.5s.',
+  'app.no-answer': 'Something on this page could not be computed: {reason}.',
+  'app.newer': 'There is a new version of Netsplit.',
+  'app.newer.reload': 'Reload for the new version',
+  'app.newer.later': 'Later',
 } as const;

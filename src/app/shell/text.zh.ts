@@ -1,4 +1,4 @@
-/** 顶栏及其菜单，以及抽屉各页的名称。 */
+/** 顶栏及其菜单、各种提示，以及抽屉各页的名称。 */
 export const texts = {
   'app.scenarios': '场景',
   'app.find-scenario': '查找场景…',
@@ -57,4 +57,18 @@ export const texts = {
   'drawer.name.branches': '分叉',
   'drawer.name.checks': '检查',
   'drawer.name.metrics': '指标',
+  'app.brand': 'Netsplit，全部场景',
+  'app.theme.light': '浅色主题',
+  'app.theme.dark': '深色主题',
+  'app.not-kept': '浏览器的存储已满或已禁用，无法保存运行。如需保留这次运行，请保存为文件。',
+  'app.save-draft': '保存草稿',
+  'app.draft-aside': '这次修改基于上一份没有错误的文本。撤销即可找回你的草稿。',
+  'app.outdated': '这是较早的状态：后来的改动浏览器没能存下。',
+  'app.kept-unreadable': '无法读取保存在这里的运行，因此从头开始。原来的运行仍在场景总览里。',
+  'app.bad-at': '地址里的“at={value}”无法识别，已忽略。请写时间（如 at=4.5s）或步数（如 at=611）。',
+  'app.bad-paused': '地址里的“paused={value}”无法识别。只写“paused”即可；要指定时间，请用 at=4.5s。',
+  'app.no-answer': '页面上有一项内容没能算出来：{reason}。',
+  'app.newer': 'Netsplit 有新版本了。',
+  'app.newer.reload': '重新加载，换用新版本',
+  'app.newer.later': '以后再说',
 } as const;

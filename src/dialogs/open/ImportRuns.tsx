@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import type { Simulator } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { announceRuns, askForPersistence } from '../../run/persistence/run-list.ts';
+import { announceRuns, askForPersistence } from '../../run/persistence/run-changes.ts';
 import { importRuns, type Imported } from '../../run/persistence/runs-file.ts';
 import { awaitedCode } from '../../run/code/awaited-code.ts';
 import { CodeConsent } from './CodeConsent.tsx';

@@ -3,7 +3,7 @@ import { usePreference } from '../../base/preferences/preferences.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { useMedia } from '../../base/ui/useMedia.ts';
 import type { Session } from '../../run/state/types.ts';
-import { mappable } from '../../stage/layout/geographic.ts';
+import { mappable } from '../../stage/layout/mappable.ts';
 
 /** The media query for windows in which the panel leaves enough of the stage. Two runs need the height too. */
 export function roomFor({ store }: Session): string {

@@ -1,5 +1,4 @@
 import type { Violation } from '../../../workers/core/model/invariant.ts';
-import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Check, TapeIndex } from '../../../workers/service/contract.ts';
 import { hasText, type Translate } from '../../base/i18n/text.ts';
 import type { Sentence } from '../interventions/sentences.ts';
@@ -37,12 +36,6 @@ export function violationText(name: string, text: Translate): string {
 
 export function isOffAt({ offFrom = Infinity, offDuring }: Check, event: number): boolean {
   return offFrom <= event || !!offDuring?.some(([from, until]) => from <= event && event < until);
-}
-
-/** The nodes involved in a violation: every node id that appears among the violation's arguments. */
-export function culpritsOf({ args }: Violation, nodes: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
-  const named = Object.values(args).flatMap((value) => (Array.isArray(value) ? value : [value]));
-  return new Set(named.filter((value): value is NodeId => typeof value === 'string' && nodes.has(value)));
 }
 
 /**

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
-import { CutLinks, cutOf, linkJoinsEnds, connectedComponents } from './connection.ts';
+import { cutOf, linkJoinsEnds, connectedComponents } from './connection.ts';
+import { CutLinks } from './cut-links.ts';
 
 test('where a link is cut, and which way', () => {
   expect(cutOf({ cut: [null, null] })).toBeNull();

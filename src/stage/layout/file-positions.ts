@@ -1,6 +1,7 @@
 import type { NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
-import { MAP_HEIGHT, MAP_WIDTH, PLACED_SHARE } from './geographic.ts';
+import { MAP_HEIGHT, MAP_WIDTH } from './geographic.ts';
 import type { Point } from './geometry.ts';
+import { PLACED_SHARE } from './mappable.ts';
 
 /**
  * The node positions from a network's file, fitted to the sheet; null if too few nodes have one, or all have the same.

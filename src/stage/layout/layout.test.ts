@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { longitudes, mappable } from './geographic.ts';
+import { longitudes } from './geographic.ts';
+import { mappable } from './mappable.ts';
 import { crossSegments, distance, type Point } from './geometry.ts';
 import { layOut, type Layout } from './layout.ts';
 import { placeBesideNeighbours } from './neighbours.ts';

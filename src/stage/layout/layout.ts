@@ -11,11 +11,14 @@ import {
 import type { GeographicPosition, LinkSpec, NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
 import { BOXED_MAX } from './detail.ts';
 import { positionsInFile } from './file-positions.ts';
-import { MAP_HEIGHT, MAP_WIDTH, mapFor, mappable } from './geographic.ts';
+import { MAP_HEIGHT, MAP_WIDTH, mapFor } from './geographic.ts';
 import { mean, crossSegments, rotate, type Point } from './geometry.ts';
+import { mappable } from './mappable.ts';
 import { meshLayout } from './mesh.ts';
 import { GOLDEN_ANGLE, neighboursOf, placeBesideNeighbours } from './neighbours.ts';
 import { inSlices } from './time-slices.ts';
+
+export { meshLayout };
 
 /** The nodes' positions (layout units), and the geographic positions that their map was fitted to, if any. */
 export type Layout = { readonly positions: Map<NodeId, Point>; readonly places: readonly GeographicPosition[] | null };

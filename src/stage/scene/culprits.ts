@@ -1,7 +1,12 @@
 import type { Violation } from '../../../workers/core/model/invariant.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import { culpritsOf } from '../../run/checks/violations.ts';
 import type { Frame, SessionState } from '../../run/state/types.ts';
+
+/** The nodes involved in a violation: every node id that appears among the violation's arguments. */
+function culpritsOf({ args }: Violation, nodes: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
+  const named = Object.values(args).flatMap((value) => (Array.isArray(value) ? value : [value]));
+  return new Set(named.filter((value): value is NodeId => typeof value === 'string' && nodes.has(value)));
+}
 
 /**
  * Finds the nodes involved in the violation at the playhead; null without a violation, or during playback. One

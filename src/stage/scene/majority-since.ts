@@ -1,7 +1,7 @@
 import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import { CutLinks } from '../../run/frames/connection.ts';
+import { CutLinks } from '../../run/frames/cut-links.ts';
 import type { LinkAt, NodeAt } from '../../run/state/types.ts';
 import { carriesIn, islandsOn, votersKnownTo, votersOf } from './islands.ts';
 

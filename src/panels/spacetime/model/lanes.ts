@@ -1,7 +1,8 @@
 /** Lays out the lifelines: nodes on the same side of a cut are adjacent, with room for a crack between the sides. */
 import type { AddressedIntervention } from '../../../../workers/core/model/intervention.ts';
 import type { LinkSpec, NodeId, NodeSpec } from '../../../../workers/core/model/topology.ts';
-import { CutLinks, connectedComponents } from '../../../run/frames/connection.ts';
+import { connectedComponents } from '../../../run/frames/connection.ts';
+import { CutLinks } from '../../../run/frames/cut-links.ts';
 
 export type LinkEnds = Pick<LinkSpec, 'id' | 'ends'>;
 
