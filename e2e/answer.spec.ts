@@ -172,6 +172,39 @@ test('side by side, the steps of a second cut leave out the first, which was mad
   await expect(keySteps(page)).not.toContainText('u–x is cut');
 });
 
+test('side by side, an earlier action is listed, and a click shows the runs without and with it', async ({ page }) => {
+  await openScenario(page, 'routing-textbook');
+  for (const ends of ['u–x', 'y–z']) {
+    await link(page, ends).press('x');
+    await settle(page);
+    await button(page, 'Go to the result').click();
+    await settle(page);
+  }
+  await inCard(page, 'See both side by side').click();
+  await expect(run(page, 'A')).toContainText('Without “Cut y–z”', WORK);
+  await expect(answerCard(page).locator('.chip')).toHaveText('Cut y–z');
+
+  await page.getByRole('group', { name: 'Earlier actions' }).getByRole('button', { name: '1. Cut u–x' }).press('Enter');
+  await expect(keySteps(page)).toContainText('The link u–x is cut', WORK);
+  await expect(sentence(page)).toContainText('z is now 7 away from u instead of 4', WORK);
+  await expect(run(page, 'A')).toContainText('Without “Cut u–x”');
+  await expect(run(page, 'A').getByRole('button', { name: /^Link u–x, up/ })).toBeAttached();
+  await expect(run(page, 'B').getByRole('button', { name: /^Link y–z, up/ })).toBeAttached();
+
+  await page.getByRole('group', { name: 'Later actions' }).getByRole('button', { name: '2. Cut y–z' }).click();
+  await expect(sentence(page)).toContainText('z is now 10 away from u instead of 7', WORK);
+  await expect(run(page, 'A')).toContainText('Without “Cut y–z”');
+});
+
+test('the timeline does not call the run beside another branch', async ({ page }) => {
+  await openScenario(page, 'balance-turns', '1 s');
+  await node(page, 'S3').press('k');
+  await inCard(page, 'See both side by side').click();
+  await expect(run(page, 'B')).toContainText('Crash S3', WORK);
+  await settle(page);
+  await expect(button(page, /^Other branch/)).toBeHidden();
+});
+
 test('the button beside another branch shows that branch beside this one', async ({ page }) => {
   await openShortened(page, 'routing-abilene', '10.3 s', { seconds: 12 });
   await cutByScissors(page, 'DNVR–KSCY', 0.4);

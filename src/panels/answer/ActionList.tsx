@@ -1,10 +1,12 @@
 import { use, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { compareAddresses, type Address } from '../../../workers/core/model/intervention.ts';
+import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import type { BranchId, BranchInfo } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import type { Pair } from '../../run/session/pair.ts';
+import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';
 import { branchWithAncestors, continuesAction, findBranch } from '../../run/state/branches.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { describeChange } from './Change.tsx';
@@ -34,11 +36,19 @@ function findLatest(session: Session): BranchId {
 function listInOrder(session: Session, pair: Pair | null | undefined): Listed[] {
   const listIn = (run: Session) => listActions(run.store.getState().branches, findLatest(run));
   if (!pair) return listIn(session).map((info, number) => ({ session, info, number }));
-  const all = pair.runs.flatMap((run) =>
-    listIn(run).map((info) => ({ session: run, info, number: pair.numberOf(run, info.branch) })),
-  );
+  // B comes first, since A may come to stand before an action that both have.
+  const all = pair.runs
+    .toReversed()
+    .flatMap((run) => listIn(run).map((info) => ({ session: run, info, number: pair.numberOf(run, info.branch) })));
   const isFirstOfAction = ({ number }: Listed, at: number) => all.findIndex((other) => other.number === number) === at;
   return all.filter((each, at) => each.number > 0 && isFirstOfAction(each, at)).sort((a, b) => a.number - b.number);
+}
+
+/** The branches of A and B right after an action. Where the two would be the same, A shows the run without it. */
+function branchesShowing(pair: Pair, number: number): BranchId[] {
+  const after = pair.runs.map((run) => pair.branchAfter(run, findLatest(run), number));
+  const [a, b] = pair.runs.map((run, at) => scenarioOfBranch(run.store.getState(), after[at]!));
+  return isSameJson(a, b) ? after.with(0, pair.branchAfter(pair.runs[0], after[0]!, number - 1)) : after;
 }
 
 /** A clicked action shows its own steps, although an earlier request is followed. */
@@ -65,9 +75,8 @@ export function ActionList({ session, hidesEarlier, sentAt, children }: Props): 
     const runs: readonly Session[] = pair ? pair.runs : [run];
     for (const each of runs) latestBranches.set(each, findLatest(each));
     run.player.pause();
-    const other = pair?.runs.find((each) => each !== run);
-    if (pair && other) other.switchBranch(pair.branchAfter(other, findLatest(other), number));
-    run.switchBranch(info.branch);
+    if (pair) pair.switchBoth(branchesShowing(pair, number));
+    else run.switchBranch(info.branch);
     for (const { store } of runs) store.setState(pauseFollowing);
     run.player.seekEvent(info.forkEvent, info.forkTime);
   };

@@ -5,6 +5,7 @@ import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { CompareContext } from '../../run/session/compare-context.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import { longNames } from '../../run/state/session-names.ts';
@@ -88,7 +89,9 @@ function Actions({ runs, asked, followed }: StoryProps): ReactNode {
   const { session, isOfPair, actedIn } = asked;
   const answer = valueOf(asked.answer);
   const change = actedIn[0] ? { session: actedIn[0], answer: null, isOfPair: false } : { session, answer, isOfPair };
-  const hidesEarlier = change.isOfPair || answer?.isSuggested === true;
+  // Runs that end in the same action are compared for their settings, under all their actions.
+  const comparesSettings = use(CompareContext).pair?.lastDone().length !== 1 && change.isOfPair;
+  const hidesEarlier = comparesSettings || answer?.isSuggested === true;
   return (
     <ActionList session={change.session} hidesEarlier={hidesEarlier} sentAt={followed?.sentBy?.at}>
       <Change runs={runs} {...change} />

@@ -98,7 +98,8 @@ export function Change({ runs, session, answer, isOfPair }: Props): ReactNode {
   const other = session.store.getState().info.scenario;
   const areTwoDesigns =
     !scenario.opening.beside && !isSameJson(scenario.source?.document['parts'], other.source?.document['parts']);
-  const ofPair = areTwoDesigns ? editLabel(scenario, other) : text('answer.against', { a, b });
+  const against = a === text('answer.lacking', { action: b }) ? b : text('answer.against', { a, b });
+  const ofPair = areTwoDesigns ? editLabel(scenario, other) : against;
   const usual = isOfPair ? ofPair : describeChange(session, branch, answer, before);
   const suggested =
     suggestion && changesRun(suggestion) && suggestionLabel(suggestion, scenario, longNames(session), runs.length > 1);

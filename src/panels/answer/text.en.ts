@@ -23,6 +23,7 @@ export const texts = {
   'answer.beside': 'See both side by side',
   'answer.single': 'See one run',
   'answer.against': '{b} compared with {a}',
+  'answer.lacking': 'Without “{action}”',
   'answer.without': 'Original',
   'answer.with': 'Changed',
   'answer.until': 'Compared from {from} to {time}',

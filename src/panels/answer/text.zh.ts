@@ -22,6 +22,7 @@ export const texts = {
   'answer.beside': '并排查看两次运行',
   'answer.single': '只看一次运行',
   'answer.against': '{b} 与 {a} 相比',
+  'answer.lacking': '未执行“{action}”',
   'answer.without': '原来',
   'answer.with': '现在',
   'answer.until': '比较区间：{from} 至 {time}',

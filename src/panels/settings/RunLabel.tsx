@@ -50,7 +50,7 @@ function nameBySettings(session: Session, other: Session, key: string): string |
   return name;
 }
 
-/** A run's name beside another run: from a differing setting, its own interventions, or else its letter. */
+/** A run's name beside another run: from a differing setting, its own or the other's interventions, or else its letter. */
 export function useRunName(session: Session): string {
   const text = useText();
   const runs = useRuns(session);
@@ -59,7 +59,8 @@ export function useRunName(session: Session): string {
   if (name !== null) return name;
   const [action] = ownActions(session, other);
   if (action) return actionText(action, sessionNames(session));
-  if (ownActions(other, session).length > 0) return text('answer.without');
+  const [lacking] = ownActions(other, session);
+  if (lacking) return text('answer.lacking', { action: actionText(lacking, sessionNames(other)) });
   return text('app.run', { run: runs.find((run) => run.session === session)?.letter ?? '' });
 }
 

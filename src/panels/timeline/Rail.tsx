@@ -2,6 +2,7 @@ import { useEffect, useEffectEvent, useMemo, useRef, useState, type ReactNode } 
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import type { Mark } from '../../../workers/service/contract.ts';
+import { interventionsOf } from '../../run/state/branches.ts';
 import { withoutPreviews } from '../../run/state/previews.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
@@ -66,7 +67,9 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
   const [zoom, setZoom] = useState<{ readonly kind: AxisKind; readonly span: Span } | null>(null);
   const span = zoom?.kind === kind ? zoom.span : stretched(extent.end, values, width);
   const setSpan = (next: Span): void => setZoom(next.end - next.start >= extent.end ? null : { kind, span: next });
-  const lanes = useMemo(() => lanesOf(branches, current), [branches, current]);
+  const other = useRuns(session).find((run) => run.session !== session)?.session ?? session;
+  const beside = useStore(other.store, interventionsOf);
+  const lanes = useMemo(() => lanesOf(branches, current, beside), [branches, current, beside]);
   const y = lanes.length > 0 ? RAIL_Y_WITH_LANES : RAIL_Y;
   const x = (value: number): number => toX(span, width, value);
   const isInView = (placed: { readonly x: number }): boolean =>

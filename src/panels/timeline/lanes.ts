@@ -21,8 +21,13 @@ const LANES_MAX = 3;
 /**
  * The newest branches with a user's intervention that the current branch lacks, in the order of their forks. An
  * ancestor of another branch is shown as part of it, and an ancestor of the current branch is reached by Undo.
+ * @param beside the interventions of the run beside this one, which is on the page and so needs no lane
  */
-export function lanesOf(branches: readonly BranchInfo[], current: BranchId): readonly Lane[] {
+export function lanesOf(
+  branches: readonly BranchInfo[],
+  current: BranchId,
+  beside: BranchInfo['interventions'] = [],
+): readonly Lane[] {
   const idsOf = (info: BranchInfo): readonly string[] => info.interventions.map(({ id }) => id);
   const here = branches.find((info) => info.branch === current)?.interventions ?? [];
   const isPartOf = (a: BranchInfo, b: BranchInfo): boolean =>
@@ -33,17 +38,9 @@ export function lanesOf(branches: readonly BranchInfo[], current: BranchId): rea
     if (runsIn(info.branch) !== runsIn(current)) return [];
     if (info.branch === current || branches.some((other) => isPartOf(info, other))) return [];
     const own = info.interventions.filter((a) => !here.some((b) => a.id === b.id || isSameAction(a, b)));
-    const first = own[0];
-    return first
-      ? [
-          {
-            branch: info.branch,
-            time: first.at.time,
-            event: info.forkEvent,
-            actions: own.map((intervention) => intervention.do),
-          },
-        ]
-      : [];
+    if (own.every((a) => beside.some((b) => isSameAction(a, b)))) return [];
+    const actions = own.map((intervention) => intervention.do);
+    return [{ branch: info.branch, time: own[0]!.at.time, event: info.forkEvent, actions }];
   });
   return lanes.slice(-LANES_MAX).sort((a, b) => a.time - b.time);
 }

@@ -221,6 +221,12 @@ export class Pair {
     this.go([[run, run.history.switchTo(branch)], this.follow(run)]);
   }
 
+  /** Switches each run to its own branch in `branches`, whether or not the two correspond. */
+  switchBoth(branches: readonly BranchId[]): void {
+    const switchIn = (run: OpenSession, at: number): RunTarget => [run, run.history.switchTo(branches[at]!)];
+    this.runs[0].player.playback.turns.now(() => this.go(this.runs.map(switchIn)));
+  }
+
   /**
    * Ends the comparison by closing one of the two runs: by default, the run without the focus.
    * @param closing if the caller is about to close one run itself, that run; this method then closes the other
