@@ -312,6 +312,22 @@ test('a weight under round-robin is named, and said to be ignored', async ({ pag
   await expect(answerCard(page)).toContainText('It takes effect with “Smooth weighted round-robin (nginx)”.', WORK);
 });
 
+test('an ignored weight offers the policy that heeds it, and the stage shows each server’s share', async ({ page }) => {
+  await openScenario(page, 'balance-turns', '1 s');
+  await node(page, 'S3').press('Enter');
+  await page.getByRole('textbox', { name: /^Weight/i }).fill('5');
+  await page.keyboard.press('Enter');
+  await expect(sentence(page)).toContainText('ignored', WORK);
+  await button(page, 'Go to the result').click();
+  await expect(page.locator('.stageview')).toContainText(/Share of requests.*S3\D*3\d%/, WORK);
+  // The policy joins the weight, also while the playhead stands before it.
+  await goTo(page, '0.5 s');
+  await inCard(page, 'Set policy to Smooth weighted round-robin (nginx)').press('Enter');
+  await expect(page.getByRole('group', { name: 'Earlier actions' })).toContainText('weight of S3 to 5', WORK);
+  await goTo(page, '20 s');
+  await expect(page.locator('.stageview')).toContainText(/S3\D*[67]\d%/, WORK);
+});
+
 test('under the answer to a later action, the repair of an earlier fault names its node', async ({ page }) => {
   await openScenario(page, 'balance-turns', '2 s');
   await node(page, 'S2').press('Shift+F10');

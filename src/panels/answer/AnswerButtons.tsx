@@ -7,11 +7,15 @@ import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
+import { branchOf, scenarioOf } from '../../run/session/counterparts.ts';
+import { controlsOf } from '../../run/settings/catalogue.ts';
+import { parameterOfControl } from '../../run/settings/settings.ts';
 import { listLastAction } from '../../run/state/last-action.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import { longNames } from '../../run/state/session-names.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { MeasureButton, needsRouting } from './MeasureButton.tsx';
+import { settingLabel } from './suggestion-label.ts';
 import { FollowButton } from '../follow/FollowButton.tsx';
 
 type Props = {
@@ -102,12 +106,34 @@ function BesideButton({ session, answer: { without }, compareSettings }: Props):
   );
 }
 
+/** Makes the choice with which an ignored setting takes effect, if that choice can be made during a run. */
+function NeededSettingButton({ session, answer }: Pick<Props, 'session' | 'answer'>): ReactNode {
+  const { edit } = branchOf(session);
+  const needs = answer.sentences[0]?.args['needs'];
+  if (typeof needs !== 'string' || edit?.kind !== 'add' || edit.do.kind !== 'configure') return null;
+  const scenario = scenarioOf(session);
+  const { of: _of, ...ignored } = edit.do;
+  const [setting = '', choice = ''] = needs.split(': ');
+  const control = controlsOf(scenario, ignored.process).find((each) => each.setting === setting);
+  const parameter = control && parameterOfControl(scenario, ignored.process, control);
+  if (!parameter?.choices?.includes(choice)) return null;
+  // At the playhead, which may stand earlier, the choice would replace the ignored setting.
+  const at = { ...edit.at, order: edit.at.order + 1 };
+  const choose = (): void => void session.edit({ kind: 'add', at, do: { ...ignored, set: { [setting]: choice } } });
+  return (
+    <button type="button" className="btn primary suggestion" onClick={choose}>
+      <span>{settingLabel(scenario, parameter.name, choice)}</span>
+    </button>
+  );
+}
+
 export function AnswerButtons(props: Props): ReactNode {
   const { session, answer } = props;
   const isUnmeasured = useStore(session.store, needsRouting);
   const { pair } = use(CompareContext);
   return (
     <div className="answerbuttons">
+      <NeededSettingButton session={session} answer={answer} />
       <BesideButton {...props} />
       {answer.example && !pair ? (
         <FollowButton session={session} query={{ unit: answer.example, hasActed: false }} />

@@ -16,7 +16,7 @@ function shortName(words: string, identifier: string): string {
   return withoutRemark(words).replace(/[:：].*|\s*[(（][^()（）]{12,}[)）]/, '');
 }
 
-function settingLabel(scenario: Scenario, name: string, value: Json): string {
+export function settingLabel(scenario: Scenario, name: string, value: Json): string {
   const parameter = scenario.parameters.find((each) => each.name === name);
   if (!parameter) {
     return translate('answer.try.set', {

@@ -13,7 +13,7 @@ import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { useShowsParts } from '../../stage/useIsSheet.ts';
-import { viewOfScenario } from './choose.ts';
+import { viewOfScenario, viewOfSettings } from './choose.ts';
 import { Contrast } from './Contrast.tsx';
 import { kinds } from './kinds.ts';
 import { useIsBlank } from './useIsBlank.ts';
@@ -50,8 +50,12 @@ function showsUsersSubject({ tellsOwnAction, followedUnit, info }: SessionState)
 }
 
 /** The lesson's view, or the followed request's, or the scenario's: unmarked if the user has chosen another subject. */
-function useView({ store }: Session) {
-  const usual = viewOfScenario(useStore(store, ({ info }) => info.scenario));
+function useView(session: Session) {
+  const { store } = session;
+  const ofScenario = viewOfScenario(useStore(store, ({ info }) => info.scenario));
+  // Of two runs, B has the change, and both show the same view.
+  const ofSettings = useStore(useRuns(session).at(-1)!.session.store, viewOfSettings);
+  const usual = kinds[ofScenario.kind] ? ofScenario : (ofSettings ?? ofScenario);
   const followed = useStore(store, (now) => now.followedUnit);
   const isUsersSubject = useStore(store, showsUsersSubject);
   const { mark: _mark, ...unmarked } = usual;

@@ -1,12 +1,15 @@
 import type { FamilyViews, StageView } from '../../../workers/core/model/presentation/stage-view.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { folderOfProtocol } from '../../base/protocols/appearance.ts';
+import { branchWithAncestors } from '../../run/state/branches.ts';
+import type { SessionState } from '../../run/state/types.ts';
 
 const families = Object.values(
   import.meta.glob<FamilyViews>('/workers/protocols/*/stage-views.ts', { eager: true, import: 'stageViews' }),
 );
 const named = new Map(families.flatMap((family) => Object.entries(family.named)));
 const defaults = new Map(families.flatMap((family) => Object.entries(family.defaults)));
+const ofSettings = new Map(families.flatMap((family) => Object.entries(family.ofSettings ?? {})));
 
 const NETWORK: StageView = { kind: 'network' };
 
@@ -17,6 +20,14 @@ const SHARING_MAX = 12;
 /** The view that a scenario names, or else the default of its highest protocol. */
 export function viewOfScenario(scenario: Scenario): StageView {
   return scenario.view ?? named.get(scenario.id) ?? defaultView(scenario);
+}
+
+/** The view for the latest of the user's changed settings that has one. */
+export function viewOfSettings({ branches, branch }: SessionState): StageView | undefined {
+  const changed = branchWithAncestors(branches, branch)
+    .flatMap(({ edit }) => (edit?.kind === 'add' && edit.do.kind === 'configure' ? edit.do : []))
+    .flatMap(({ process, set }) => Object.keys(set).map((setting) => `${process}.${setting}`));
+  return changed.map((setting) => ofSettings.get(setting)).find(Boolean);
 }
 
 function defaultView({ processes, topology: { nodes }, runs }: Scenario): StageView {
