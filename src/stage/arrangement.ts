@@ -28,7 +28,7 @@ import { searchIn } from './scene/node-status.ts';
 import { Scene, type NodeMark } from './scene/scene.ts';
 import { inSlices } from './layout/time-slices.ts';
 import type { SearchView } from './scene/search-view.ts';
-import type { LaneView } from './scene/lane-view.ts';
+import type { LaneView, PartOf } from './scene/lane-view.ts';
 import { project, identity, type Transform, svgTransform } from './layout/transform.ts';
 import type * as GapModule from './layout/gap.ts';
 
@@ -68,6 +68,7 @@ export type ArrangementParts = {
   readonly frame: () => Frame | null;
   readonly chunk: () => EventChunk | null;
   readonly scenario: () => Scenario;
+  readonly partOf: PartOf;
   /** Draws the first `count` marks of a scene. */
   readonly join: (scene: Scene, count: number) => void;
   readonly redraw: () => void;
@@ -286,6 +287,7 @@ export class Arrangement {
         links,
         { ...this.size, height: this.size.height - top },
         this.rows,
+        this.parts.partOf,
         this.parts.frame(),
       ) ?? null;
     sheet.lanes = plan;

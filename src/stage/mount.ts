@@ -1,6 +1,7 @@
 import type { Frame, Session, SessionState } from '../run/state/types.ts';
 import type { LinkId, NodeId } from '../../workers/core/model/topology.ts';
 import { translate } from '../base/i18n/text.ts';
+import { partOf } from '../run/state/branch-scenario.ts';
 import { Arrangement } from './arrangement.ts';
 import type { StageParts, StageContext } from './input/context.ts';
 import type { StageDescription } from './scene/description.ts';
@@ -64,6 +65,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
     frame: () => player.frame(),
     chunk: () => player.chunk(),
     scenario: () => store.getState().info.scenario,
+    partOf: (node) => partOf(node, store.getState()),
     join: (scene, count) => picture.join(scene, count),
     complete: () => focus.enterAt(entranceOf(arrangement.scene, player.frame(), focus.entrance)),
   });

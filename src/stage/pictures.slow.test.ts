@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { Kernel } from '../../workers/core/kernel/kernel.ts';
 import type { TapeEvent } from '../../workers/core/model/event.ts';
 import type { Scenario } from '../../workers/core/model/scenario.ts';
+import { findPartNode } from '../../workers/io/scenarios/short/part-nodes.ts';
 import { setupOf } from '../../workers/dev/testing/small.ts';
 import { builtinScenarios, registry } from '../../workers/protocols/registry.ts';
 import { loadProtocols } from '../base/i18n/text.ts';
@@ -82,6 +83,7 @@ async function arrange(scenario: Scenario, frame: Frame, size: Size, showsLatenc
     frame: () => frame,
     chunk: () => null,
     scenario: () => scenario,
+    partOf: (node) => findPartNode(node, scenario)?.part ?? node,
     join() {},
     redraw() {},
     complete,

@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react';
-import type { Opening, PacketInFlight } from '../../../workers/service/contract.ts';
+import type { Opening, PacketInFlight, PartsByNode } from '../../../workers/service/contract.ts';
 import { isWaiting, positionAt } from '../../../workers/core/model/packet.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { lookUp } from '../../../workers/core/util/names.ts';
 import { GlyphShape } from '../../base/protocols/Glyph.tsx';
 import { glyphOf, kindsIn, marksOf } from '../../base/protocols/appearance.ts';
 import { pathOf, piece, type Size } from '../../stage/layout/geometry.ts';
@@ -32,9 +33,10 @@ const ground: Ground = {
 };
 
 /** A scenario's lanes; null where it has none. */
-export function lanesOfScenario(scenario: Scenario, size: Size): Scene | null {
+export function lanesOfScenario(scenario: Scenario, size: Size, parts: PartsByNode = {}): Scene | null {
   const kinds = kindsIn(scenario);
-  const plan = planTiers(scenario, kinds, size, 'thumbnail') ?? planLanes(kinds, scenario.topology.links, size, ground);
+  const tiers = planTiers(scenario, kinds, size, 'thumbnail', (node) => lookUp(parts, node) ?? node);
+  const plan = tiers ?? planLanes(kinds, scenario.topology.links, size, ground);
   if (!plan) return null;
   const scene = new Scene(scenario.topology.nodes, scenario.topology.links, plan.positions);
   for (const mark of scene.nodes) mark.kind = kinds.get(mark.spec.id) ?? plainNode;

@@ -34,7 +34,8 @@ type Props = { readonly scenario: Scenario; readonly poster: Poster | undefined 
 /** A gallery card's picture: the scenario's network, with a moment of its run once `poster` has loaded. */
 export function Thumbnail({ scenario, poster }: Props): ReactNode {
   const { topology } = scenario;
-  const scene = useMemo(() => lanesOfScenario(scenario, { width: WIDTH, height: HEIGHT }), [scenario]);
+  const parts = poster?.parts;
+  const scene = useMemo(() => lanesOfScenario(scenario, { width: WIDTH, height: HEIGHT }, parts), [scenario, parts]);
   const result =
     poster?.result && looksAlike(scenario) && resultThumbnail(poster.result, { width: WIDTH, height: HEIGHT });
   if (result) return result;

@@ -4,6 +4,7 @@
  */
 import { useEffect, useMemo, useState } from 'react';
 import type {
+  PartsByNode,
   Result,
   BranchId,
   Measures,
@@ -36,6 +37,7 @@ const KEPT = 60;
 export type Poster = Opening & {
   /** The scenario at that moment, with the run's edits: a network drawn or built by hand exists only in those. */
   readonly scenario: Scenario;
+  readonly parts: PartsByNode;
   readonly packets?: readonly PacketInFlight[];
   readonly result?: Measures | null;
 };
@@ -59,7 +61,7 @@ async function pictureOf(
   if (!opened.ok) return null;
   const { run } = opened.value;
   const { branch, event, result = null } = await where(opened.value);
-  const { scenario } = { ...opened.value, ...factsOfBranch(openedBranches(opened.value), branch) };
+  const { scenario, parts } = { ...opened.value, ...factsOfBranch(openedBranches(opened.value), branch) };
   await loadAppearances(scenario.processes.map(({ protocol }) => protocol));
   const chunk = await simulator.chunk({ run, branch, first: event + 1, length: 1, watch: null }, 'ahead');
   const isFew = scenario.topology.nodes.length <= FEW_NODES;
@@ -70,7 +72,7 @@ async function pictureOf(
   if (!chunk) return null;
   // Halfway to the next event, the packets that were just sent have left their nodes.
   const time = (chunk.opening.time + (chunk.events[0] ?? chunk.opening).time) / 2;
-  return { ...chunk.opening, time, scenario, result, packets: story?.events.flatMap(packetsOf) ?? [] };
+  return { ...chunk.opening, time, scenario, parts, result, packets: story?.events.flatMap(packetsOf) ?? [] };
 }
 
 function packetsOf({ effects, process, event }: TapeEvent): readonly PacketInFlight[] {

@@ -21,7 +21,7 @@ import { mountQueues } from './queues.ts';
 import { hasTickets, planRows, rowsOf } from './rows.ts';
 import type * as Tiers from './tiers.ts';
 import { slotsOf, type Slots } from './slots.ts';
-import type { LaneLayout, LaneView } from '../scene/lane-view.ts';
+import type { LaneLayout, LaneView, PartOf } from '../scene/lane-view.ts';
 
 export { outgrows, rowsIn } from './frames.ts';
 
@@ -46,6 +46,7 @@ export function layOutLanes(
   links: readonly LinkSpec[],
   size: Size,
   queues: ReadonlyMap<NodeId, number>,
+  partOf: PartOf,
   frame?: Frame | null,
 ): LaneLayout | null {
   const rows = hasTickets(scenario) ? planRows(kinds, size) : null;
@@ -53,7 +54,7 @@ export function layOutLanes(
   // Instances join and leave during a run.
   const nodes = frame?.nodes.flatMap(({ spec }) => (spec.column === undefined ? [] : spec));
   const present = nodes?.length ? { ...scenario, topology: { nodes, links } } : scenario;
-  const columns = planTiers?.(present, kinds, size, queues) ?? planLanes(kinds, links, size, null, queues);
+  const columns = planTiers?.(present, kinds, size, queues, partOf) ?? planLanes(kinds, links, size, null, queues);
   return columns && { ...columns, lanes: lanesOf(columns) };
 }
 

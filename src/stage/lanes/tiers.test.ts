@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { placeInLayers } from '../../../workers/analysis/diagram/layout.ts';
 import { shortFormOf } from '../../../workers/io/scenarios/short/describe.ts';
+import { findPartNode } from '../../../workers/io/scenarios/short/part-nodes.ts';
 import { readShort } from '../../../workers/io/scenarios/short/yaml.ts';
 import { registry } from '../../../workers/protocols/registry.ts';
 import { kindsIn, loadAppearances } from '../../base/protocols/appearance.ts';
@@ -23,7 +24,14 @@ async function draw(file: string, size: Size): Promise<Scene> {
   const scenario = read(file);
   await Promise.all([loadAppearances(), loadLayout(scenario)]);
   const [{ nodes, links }, kinds] = [scenario.topology, kindsIn(scenario)];
-  const { positions, lanes } = layOutLanes(scenario, kinds, links, size, new Map())!;
+  const { positions, lanes } = layOutLanes(
+    scenario,
+    kinds,
+    links,
+    size,
+    new Map(),
+    (node) => findPartNode(node, scenario)!.part,
+  )!;
   const scene = new Scene(nodes, links, positions);
   for (const node of scene.nodes) node.kind = kinds.get(node.spec.id)!;
   scene.lanes = lanes;
@@ -64,6 +72,13 @@ test('the servers of a Raft store stand clear of each other and of the frames', 
     Math.abs(a.x - b.x) < a.halfWidth + b.halfWidth && Math.abs(a.y - b.y) < a.halfHeight + b.halfHeight;
   const hidden = nodes.filter((node) => nodes.some((other) => other !== node && overlap(node, other)));
   expect(hidden.map(({ spec }) => spec.id)).toEqual([]);
+});
+
+test('the servers of a shard stand with their database, although another part is named like the shard', async () => {
+  const scene = await draw('/e2e/fixtures/named-like-a-shard.yaml', { width: 1076, height: 644 });
+  const columnOf = (node: string): number => scene.node(node)!.home.x;
+  expect(columnOf('db-1-1')).toBe(columnOf('db-2-1'));
+  expect(columnOf('db-1-1')).toBeGreaterThan(columnOf('db-1'));
 });
 
 test.each(files)('the nodes of %s stand in the order of the cards in its diagram', async (file) => {

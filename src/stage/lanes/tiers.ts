@@ -5,6 +5,7 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Point, Size } from '../layout/geometry.ts';
 import type { Kinds } from '../scene/kinds.ts';
 import type { FrameSize } from './frames.ts';
+import type { PartOf } from '../scene/lane-view.ts';
 import { NARROW, type LanePlan } from './plan.ts';
 import { routeLinks, type TierSlot } from './tier-links.ts';
 
@@ -32,9 +33,10 @@ export function planTiers(
   kinds: Kinds,
   size: Size,
   rows: ReadonlyMap<NodeId, number> | 'thumbnail',
+  partOf: PartOf,
 ): LanePlan | null {
   if (scenario.topology.nodes.some(({ column }) => column === undefined)) return null;
-  const { graph, nodesOf } = readParts(scenario);
+  const { graph, nodesOf } = readParts(scenario, partOf);
   if (graph.parts.length > PARTS_MAX) return null;
   const { cards, variant } = placeInLayers(graph);
   const layers = [...new Set(cards.map(({ x }) => x))].sort((a, b) => a - b);
@@ -94,24 +96,9 @@ export function planTiers(
   };
 }
 
-/** A guess, only for the layout: a thumbnail has no run to ask, and a trace has no parts. The longest name wins. */
-function guessPart(node: NodeId, parts: readonly string[]): string {
-  const fits = (part: string): boolean =>
-    node.startsWith(part) && /^(-((\d+-)?(\d+|monitor)|control))?$/.test(node.slice(part.length));
-  return parts.filter(fits).sort((a, b) => b.length - a.length)[0] ?? node;
-}
-
-/** Parts and calls are read from the network, since a trace or a scenario in the full form has no source. */
-function readParts({ topology: { nodes, links }, source }: Scenario) {
-  const declared = source
-    ? Object.keys(source.document['parts'] ?? {})
-    : nodes.flatMap(({ id }) => /^(.+)-1$/.exec(id)?.[1] ?? []);
-  const members = nodes.map(({ id, column = 0, region = null }) => ({
-    id,
-    column,
-    region,
-    part: guessPart(id, declared),
-  }));
+/** Calls are read from the network, since a trace or a scenario in the full form has no source. */
+function readParts({ topology: { nodes, links } }: Scenario, partOf: PartOf) {
+  const members = nodes.map(({ id, column = 0, region = null }) => ({ id, column, region, part: partOf(id) }));
   const byId = new Map(members.map((member) => [member.id, member]));
   const calls = new Map<string, Call>();
   for (const { ends } of links) {

@@ -4,6 +4,9 @@ import type { Frame } from '../../run/state/types.ts';
 import type { LayerLabels } from '../labels/place.ts';
 import type { Point } from '../layout/geometry.ts';
 
+/** The name of a node's part. Outside a system each node is a part of its own. */
+export type PartOf = (node: NodeId) => string;
+
 /** A lane's role in its balancer's last choice. `out`: its server gets no requests; `control`: of a control plane. */
 export type LaneRole = 'pick' | 'cand' | 'out' | 'control';
 
