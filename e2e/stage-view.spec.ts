@@ -1,7 +1,7 @@
 // The view that explains a run stands on the stage with its network.
 import { readFile } from 'node:fs/promises';
 import { isAccessible } from './support/accessible.ts';
-import { button, openScenario, visit } from './support/person.ts';
+import { button, link, openScenario, visit, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test('the logs frame the entry in question, also at the crashed leader, and go into a saved picture', async ({
@@ -16,6 +16,18 @@ test('the logs frame the entry in question, also at the crashed leader, and go i
   const download = page.waitForEvent('download');
   await page.getByRole('menuitem', { name: 'Save as a picture (SVG)' }).click();
   expect(await readFile(await (await download).path(), 'utf8')).toContain('x ← 6');
+});
+
+test('two searches side by side have one legend, which stands clear of their tables', async ({ page }) => {
+  await openScenario(page, 'routing-textbook');
+  await link(page, 'u–x').press('x');
+  await button(page, 'See both side by side').click();
+  const tables = page.locator('.two .stageview > div');
+  await expect(tables).toHaveCount(2, WORK);
+  const legend = page.locator('.searchkey:visible');
+  await expect(legend).toHaveCount(1);
+  const table = (await tables.last().boundingBox())!;
+  expect((await legend.boundingBox())!.y).toBeGreaterThanOrEqual(table.y + table.height);
 });
 
 test('a lesson marks its own entry', async ({ page }) => {
