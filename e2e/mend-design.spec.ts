@@ -63,6 +63,16 @@ test('a weak spot stays through a useless edit and a useful one, and both design
   await expect(label(page)).toHaveText('api: Instances 1 → 3', WORK);
 });
 
+test('one run is seen again in the view from which the user came', async ({ page }) => {
+  await openDesign(page, design);
+  await button(page, 'Nodes').click();
+  await goTo(page, '2 s');
+  await node(page, 'api').press('k');
+  await button(page, 'See both side by side').click();
+  await button(page, 'See one run').click();
+  await expect(button(page, 'Nodes')).toHaveAttribute('aria-pressed', 'true');
+});
+
 test('after a reload, Crash all also hits the instance that an edit adds', async ({ page }) => {
   await openDesign(page, `${design.replace('workers: 4', 'count: 2, calls: db')}  db: { is: database, count: 2 }\n`);
   await expect(button(page, /^db\b.*Database/i)).toContainText('×2');

@@ -133,8 +133,10 @@ export class Pair {
   private join(): void {
     const [first, second] = this.runs;
     const state = first.store.getState();
-    const { speed, isAuto = false, drawer, tool, selection, hidden = [] } = state;
+    const { speed, isAuto = false, drawer, tool, selection, hidden = [], showsParts } = state;
     second.store.setState({ speed, isAuto, drawer, tool, selection: counterpartSelection(selection, first, second) });
+    // Both runs show nodes, but either may be the one that stays.
+    if (showsParts !== undefined) second.store.setState({ showsParts });
     // The second run has none of the actions that were replaced before the comparison.
     first.store.setState({ replaced: {} });
     if (haveSameLayers(state, second.store.getState())) second.store.setState({ hidden });
