@@ -203,6 +203,17 @@ test('two branches side by side each tell the action that the other lacks', asyn
   expect(steps.join()).toMatch(/A: S\d has 3 of 5 votes/);
 });
 
+test('beside the run without any action, the steps begin with the action', async () => {
+  const simulator = createSimulator(catalog);
+  const a = valueOf(await simulator.open({ scenario: 'routing-textbook' }));
+  const b = valueOf(await simulator.open({ scenario: 'routing-textbook' }));
+  const cut = { kind: 'cut', link: 'u-x', position: 0.5 } as const;
+  await simulator.branch(b.run, 0, { kind: 'add', at: { time: 0, done: 1, order: 0 }, do: cut });
+  const { steps } = (await simulator.keySteps(a.run, 0, { run: b.run, branch: 1, isCompared: true }))!;
+  expect(steps[0]!.sentence).toMatchObject({ en: 'The link u–x is cut.' });
+  expect(steps.map(({ run }) => run)).toEqual(steps.map(() => 'B'));
+});
+
 test('two designs side by side are told from the user’s fault on', async () => {
   const crash = crashAt('db', 8 * SECOND);
   const steps = await compareSteps('system-checkout', [crash, crash], { 'api.workers': 9 });

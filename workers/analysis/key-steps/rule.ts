@@ -36,6 +36,10 @@ type RankedRun = ComparedRun & { readonly candidates: readonly Candidate[] };
 const isOwnAction = ({ source, event }: Worded, { without }: Action): boolean =>
   source === 'action' && !without.some(({ id }) => id === event.by);
 
+/** Of two runs, the action may be in only one. The other then has no effects to tell. */
+const isLeftAlone = ({ action, setup }: ComparedRun): boolean =>
+  action !== undefined && !action.unedited && isSameJson(action.without, setup.interventions);
+
 /** Drops what would read as an effect of the action: old news, and the losses at the faults of other actions. */
 function withoutOldNews(compared: ComparedRun, action: Action, { findOldNews = [] }: FamilySteps): ComparedRun {
   const { run, without } = compared;
@@ -169,8 +173,9 @@ export function* findByRule(
   const changesNoStep = hasAction && runs.every(isSameWithoutAction);
   // Two runs together may have too many steps, and then each tells fewer.
   for (let most = stepsMax; ; most--) {
-    const least = Math.min(most, Math.ceil(STEPS_FEW / runs.length));
+    const least = Math.min(most, Math.ceil(STEPS_FEW / runs.filter((each) => !isLeftAlone(each)).length));
     const lists = runs.map((each) => {
+      if (isLeftAlone(each)) return [];
       const kept = each.action ? keepEffects(each, each.action, isFinite) : each.candidates;
       return tellRun(chooseBest(kept, least, most), each, changesNoStep, context);
     });
