@@ -20,8 +20,7 @@ const files = [
 
 const read = (file: string) => readShort(readFileSync(`.${file}`, 'utf8'), registry).scenario;
 
-async function draw(file: string, size: Size): Promise<Scene> {
-  const scenario = read(file);
+async function draw(file: string, size: Size, scenario = read(file)): Promise<Scene> {
   await Promise.all([loadAppearances(), loadLayout(scenario)]);
   const [{ nodes, links }, kinds] = [scenario.topology, kindsIn(scenario)];
   const { positions, lanes } = layOutLanes(
@@ -30,7 +29,7 @@ async function draw(file: string, size: Size): Promise<Scene> {
     links,
     size,
     new Map(),
-    (node) => findPartNode(node, scenario)!.part,
+    (node) => findPartNode(node, scenario)?.part ?? node,
   )!;
   const scene = new Scene(nodes, links, positions);
   for (const node of scene.nodes) node.kind = kinds.get(node.spec.id)!;
@@ -72,6 +71,13 @@ test('the servers of a Raft store stand clear of each other and of the frames', 
     Math.abs(a.x - b.x) < a.halfWidth + b.halfWidth && Math.abs(a.y - b.y) < a.halfHeight + b.halfHeight;
   const hidden = nodes.filter((node) => nodes.some((other) => other !== node && overlap(node, other)));
   expect(hidden.map(({ spec }) => spec.id)).toEqual([]);
+});
+
+test('in a scenario without a source, the replicas of a database stand in one column', async () => {
+  const text = 'parts: { users: { is: clients, calls: db }, db: { is: database, count: 2 } }';
+  const { source: _source, ...scenario } = readShort(text, registry).scenario;
+  const scene = await draw('', { width: 1076, height: 644 }, scenario);
+  expect(scene.node('db-1')!.home.x).toBe(scene.node('db-2')!.home.x);
 });
 
 test('the servers of a shard stand with their database, although another part is named like the shard', async () => {

@@ -96,9 +96,19 @@ export function planTiers(
   };
 }
 
+/** The first of the nodes that share a node's top process. Without a source, that is all that tells its part. */
+function findFirstPeer(node: NodeId, { processes }: Scenario): NodeId {
+  const top = processes.findLast(({ nodes }) => nodes !== 'all' && nodes.includes(node));
+  return top?.nodes[0] ?? node;
+}
+
 /** Calls are read from the network, since a trace or a scenario in the full form has no source. */
-function readParts({ topology: { nodes, links } }: Scenario, partOf: PartOf) {
-  const members = nodes.map(({ id, column = 0, region = null }) => ({ id, column, region, part: partOf(id) }));
+function readParts(scenario: Scenario, partOf: PartOf) {
+  const { nodes, links } = scenario.topology;
+  const members = nodes.map(({ id, column = 0, region = null }) => {
+    const part = partOf(id) === id ? findFirstPeer(id, scenario) : partOf(id);
+    return { id, column, region, part };
+  });
   const byId = new Map(members.map((member) => [member.id, member]));
   const calls = new Map<string, Call>();
   for (const { ends } of links) {
