@@ -259,14 +259,15 @@ export class Folds {
   system(world: World, period: 'whole' | PeriodStart, report: WorkReport): SystemLoad | null {
     if (!this.#system) return null;
     const { time } = report.headline;
-    const leaderless = this.accounts(world)
-      .filter(({ kept }) => unavailableUntil(kept.account, time).at(-1)?.to === null)
-      .flatMap(({ account: { entry } }) =>
-        world.processes
+    const leaderless = new Map(
+      this.accounts(world).flatMap(({ account: { entry }, kept }) => {
+        const latest = unavailableUntil(kept.account, time).at(-1);
+        return world.processes
           .filter((process) => process.name === entry?.protocol.name)
           .map(({ node }) => world.nodes[node]!.spec.id)
-          .filter((id) => entry?.nodes?.has(id) ?? true),
-      );
+          .flatMap((id) => (latest && (entry?.nodes?.has(id) ?? true) ? [[id, latest.to ?? Infinity] as const] : []));
+      }),
+    );
     const regions = new Map(world.nodes.flatMap(({ spec }) => (spec.region ? [[spec.id, spec.region]] : [])));
     const query = { time, ...this.#systemTimes, worldView: new KernelWorldView(world), report, leaderless, regions };
     const value = this.#recorded(world, this.#system);

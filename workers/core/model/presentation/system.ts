@@ -51,6 +51,7 @@ export type Bottleneck = {
     | 'unreachable'
     | 'cut-off'
     | 'leaderless'
+    | 'was-leaderless'
     | 'refusing'
     | 'connections'
     | 'erring'
@@ -124,8 +125,8 @@ export type SystemQuery = SystemTimes & {
   readonly time: Nanoseconds;
   readonly worldView: WorldView;
   readonly report: WorkReport;
-  /** The nodes of the clusters that have had no leader for too long. */
-  readonly leaderless: readonly string[];
+  /** For the nodes of a cluster that has had no leader for too long: until when, or Infinity if it still has none. */
+  readonly leaderless: ReadonlyMap<string, Nanoseconds>;
   /** The region of each node that has one. */
   readonly regions: ReadonlyMap<string, string>;
 };

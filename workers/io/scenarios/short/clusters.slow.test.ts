@@ -46,6 +46,11 @@ test('the cluster that has no leader is the one that is named', () => {
   expect([violations, bottleneck]).toMatchObject([[], { name: 'config', reason: 'leaderless' }]);
 });
 
+test('a cluster that has its leader back is not called slow', () => {
+  const { cause } = runYaml(system('{ at: 3s, crash: [config-1, config-2] }, { at: 6s, restart: config-1 }'));
+  expect(cause).toMatchObject({ name: 'config', reason: 'was-leaderless' });
+});
+
 test('a broker that is cut off stalls its own consumers alone', () => {
   const { group, bottleneck } = runYaml(system('{ at: 3s, partition: audit }'));
   expect([group('billing').state, group('archive').state, bottleneck?.name]).toEqual([

@@ -4,6 +4,7 @@ import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { DEADLINE_MIN } from '../../../../core/model/work/judge.ts';
 import { sumOutages, type RunOutage } from '../../../../core/model/work/outages.ts';
+import { CALM } from '../../../../core/model/work/recovery.ts';
 import { ALARM } from '../../../../core/model/work/score.ts';
 import { covers } from '../../../../core/model/work/state.ts';
 import { tableForEach, tableGet } from '../../../../core/util/table.ts';
@@ -98,14 +99,17 @@ function nameWay({ place, standsOut, failed }: Ranked, locator: Locator): Bottle
   return { name: part, kind: 'part', failed, reason: isCut ? 'cut-off' : 'unreachable' };
 }
 
-function nameHoldUp(ranked: Ranked, parts: readonly Part[], { query }: Period, locator: Locator): Bottleneck {
+function nameHoldUp(ranked: Ranked, parts: readonly Part[], { first, query }: Period, locator: Locator): Bottleneck {
   const { place, standsOut, failed } = ranked;
   const { part, node, caller, reason } = place;
   const found =
     caller === null ? ({ name: part, kind: 'part', failed, reason } as Bottleneck) : nameWay(ranked, locator);
   if (found.kind === 'link') return found;
-  const hasCandidates = query.leaderless.some((server) => !locator.stopped(server));
-  if (query.leaderless.includes(node) && hasCandidates) return { ...found, reason: 'leaderless' };
+  const leaderlessUntil = query.leaderless.get(node) ?? -Infinity;
+  const hasCandidates = [...query.leaderless].some(([server, until]) => until === Infinity && !locator.stopped(server));
+  if (leaderlessUntil === Infinity && hasCandidates) return { ...found, reason: 'leaderless' };
+  // Calls from the time without a leader wait for their retries beyond its end.
+  if (reason === 'slow' && leaderlessUntil + CALM > first.time) return { ...found, reason: 'was-leaderless' };
   const nodes = parts.find(({ name }) => name === part)?.nodes ?? [];
   const isStopped = (instance: NodeId): boolean => locator.stopped(instance)?.reason === reason;
   const isPartlyStopped = isStopped(node) && nodes.some((other) => !isStopped(other) && !locator.isOnStandby(other));

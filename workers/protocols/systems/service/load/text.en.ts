@@ -9,6 +9,7 @@ export const texts = {
   'service.cause.part.unreachable': 'Cause: <b>{part}</b> was slow or impossible to reach',
   'service.cause.part.cut-off': 'Cause: links to <b>{part}</b> are cut',
   'service.cause.part.leaderless': 'Cause: <b>{part}</b> has no leader with a majority',
+  'service.cause.part.was-leaderless': 'Cause: <b>{part}</b> had no leader with a majority',
   'service.cause.part.erring': 'Cause: <b>{part}</b> answered with errors',
   'service.cause.part.refusing': 'Cause: <b>{part}</b> refused requests',
   'service.cause.part.connections': 'Cause: <b>{part}</b> had too few connections for its callers’ pools',
