@@ -13,7 +13,7 @@ function findKeptPartitions(notes: readonly StepNote[]): StepNote[] {
   const revocations = notes.filter(({ key }) => key === 'kafka.revoke');
   const wasRevoked = ({ args: { node, partition }, event }: StepNote): boolean => {
     const latest = revocations.findLast((each) => each.args['node'] === node && each.event.event < event.event);
-    return [latest?.args['partitions']].flat().includes(partition);
+    return [latest?.args['partitions']].flat().some((each) => each === partition);
   };
   return notes.filter((note) => note.key === 'kafka.resume' && wasRevoked(note));
 }
