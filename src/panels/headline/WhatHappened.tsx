@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { RunOutage } from '../../../workers/core/model/headline.ts';
-import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import { onClock, type Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Mark } from '../../../workers/service/contract.ts';
 import { formatNumber, shortInstant } from '../../base/i18n/format.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
@@ -29,7 +29,10 @@ function outageLines({ from, to, groups, hasStopped }: RunOutage, text: Translat
   if (to === null) return [began];
   // An outage that ends only because its work does is no recovery.
   const end = hasStopped ? 'headline.story.stopped' : 'headline.story.ended';
-  return [began, { time: to, kind: 'recovery', what: text(end, { span: formatAmount(to - from, 'time') }) }];
+  return [
+    began,
+    { time: to, kind: 'recovery', what: text(end, { span: formatAmount(onClock(to) - onClock(from), 'time') }) },
+  ];
 }
 
 const noMarks: readonly Mark[] = [];

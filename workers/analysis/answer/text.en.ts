@@ -37,8 +37,8 @@ export const texts = {
     'There is <b>no agreement</b>: {count} of {all} acceptors {count:is|are} up and running, and {needed} {needed:is|are} needed.',
   'answer.outcome.apart':
     'There is <b>no agreement</b>: a proposer reaches at most {count} of {all} acceptors, and needs {needed}.',
-  'answer.broker.down': '<n>{node}</n> is down, so <b>nobody gets anything</b> new.',
-  'answer.broker.paused': '<n>{node}</n> is frozen, so <b>nobody gets anything</b> new.',
+  'answer.broker.down': '<n>{node}</n> is down, so <b>no new message</b> is delivered.',
+  'answer.broker.paused': '<n>{node}</n> is frozen, so <b>no new message</b> is delivered.',
   'answer.outcome.duel': 'There is <b>no agreement</b>: <n>{nodes}</n> keep outbidding each other’s ballots.',
   'answer.outcome.none': 'The nodes reach <b>no agreement</b>.',
   'answer.commit.committed': 'The transaction <b>commits</b> at <n>{nodes}</n>.',

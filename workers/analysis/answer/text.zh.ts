@@ -34,8 +34,8 @@ export const texts = {
   'answer.outcome.down': '<b>无法达成一致</b>：{all} 个接受者中只有 {count} 个在运行，而多数派需要 {needed} 个。',
   'answer.outcome.apart':
     '<b>无法达成一致</b>：{all} 个接受者中，提议者最多联系得上 {count} 个，而多数派需要 {needed} 个。',
-  'answer.broker.down': '<n>{node}</n> 已宕机，<b>谁也收不到</b>新消息。',
-  'answer.broker.paused': '<n>{node}</n> 已暂停，<b>谁也收不到</b>新消息。',
+  'answer.broker.down': '<n>{node}</n> 已宕机，<b>新消息无法投递</b>。',
+  'answer.broker.paused': '<n>{node}</n> 已暂停，<b>新消息无法投递</b>。',
   'answer.outcome.duel': '<b>无法达成一致</b>：<n>{nodes}</n> 不断用更大的提案号互相抢占。',
   'answer.outcome.none': '各节点<b>无法达成一致</b>。',
   'answer.commit.committed': '事务在 <n>{nodes}</n> 上<b>提交</b>。',

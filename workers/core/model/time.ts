@@ -48,3 +48,6 @@ export function writeDuration(value: Nanoseconds): string {
 export function millisecondsOf(time: Nanoseconds, parts = 10): number {
   return Math.round((time * parts) / MILLISECOND) / parts;
 }
+
+/** An instant as the clock shows it. A length beside two such instants has to be their difference. */
+export const onClock = (time: Nanoseconds): Nanoseconds => time - (time % MILLISECOND);

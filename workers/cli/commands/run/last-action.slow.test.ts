@@ -64,6 +64,15 @@ test.each([
   expect(Math.floor(time / 1e9)).toBe(second);
 });
 
+test.each(['2s', '2.1s', '2.2s', '2.3s'])('an outage from %s is as long in the answer as in run', async (at) => {
+  const parts =
+    'users: { is: clients, rate: 90/s, writes: 100%, calls: db }, db: { is: database, count: 2, failover: 300ms }';
+  const design = temporaryFile('design.yaml', `{ parts: { ${parts} }, until: 6s }`);
+  const actions = temporaryFile('crash.json', JSON.stringify([{ at, do: { kind: 'crash', node: 'db-1' } }]));
+  const [, milliseconds] = /\(0\.(\d+) s\)/.exec((await say(['run', design, '--with', actions])).out)!;
+  expect(await answerTo(design, [`${at} crash db-1`])).toContain(`lasts ${milliseconds!.padEnd(3, '0')} ms.`);
+});
+
 test('the example for an endpoint is one of its own requests', async () => {
   const text = `
 parts:
@@ -110,7 +119,7 @@ test('a timeout that an earlier pause causes is no step of a crash', async () =>
 
 test('a frozen broker is the cause, and the messages that it no longer loses are no gain', async () => {
   const answer = await answerTo('message-slow-subscriber', ['1s cut orders-mail', '2s pause orders']);
-  expect(answer).toMatch(/^orders is frozen, so nobody gets anything new\./);
+  expect(answer).toMatch(/^orders is frozen, so no new message is delivered\./);
   expect(answer).not.toContain('fewer');
 });
 

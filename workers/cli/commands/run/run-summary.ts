@@ -19,7 +19,7 @@ import { firstViolations, type Violation } from '../../../core/model/invariant.t
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import type { Bottleneck, PartLoad, SystemLoad } from '../../../core/model/presentation/system.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { onClock, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { isWell } from '../../../core/model/work/state.ts';
 import { table, linesText } from '../../system/terminal.ts';
 import type { Kernel } from '../../../core/kernel/kernel.ts';
@@ -36,8 +36,6 @@ function rounded(value: number | string | null): string {
   return typeof value === 'number' ? String(Math.round(value * 1000) / 1000) : (value ?? '–');
 }
 
-/** Rounded down, as the page's clock is. */
-const onClock = (time: Nanoseconds): Nanoseconds => time - (time % MILLISECOND);
 const seconds = (time: Nanoseconds): string => `${rounded(onClock(time) / SECOND)} s`;
 
 export function violationsText(violations: readonly Violation[]): string {
