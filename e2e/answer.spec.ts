@@ -196,6 +196,23 @@ test('side by side, an earlier action is listed, and a click shows the runs with
   await expect(run(page, 'A')).toContainText('Without “Cut y–z”');
 });
 
+test('side by side, Undo leads to the steps and answer of the action before', async ({ page }) => {
+  await openScenario(page, 'routing-textbook');
+  for (const ends of ['u–x', 'y–z', 'u–v']) {
+    await link(page, ends).press('x');
+    await settle(page);
+    await button(page, 'Go to the result').click();
+    await settle(page);
+  }
+  await inCard(page, 'See both side by side').click();
+  await expect(run(page, 'A')).toContainText('Without “Cut u–v”', WORK);
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(answerCard(page).locator('.chip')).toHaveText('Cut y–z', WORK);
+  await expect(keySteps(page)).toContainText('The link y–z is cut', WORK);
+  await expect(keySteps(page)).not.toContainText('The link u–x is cut');
+  await expect(answerCard(page)).toContainText('z is now 10 away from u instead of 7', WORK);
+});
+
 test('the timeline does not call the run beside another branch', async ({ page }) => {
   await openScenario(page, 'balance-turns', '1 s');
   await node(page, 'S3').press('k');

@@ -1,12 +1,10 @@
 import { use, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { compareAddresses, type Address } from '../../../workers/core/model/intervention.ts';
-import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import type { BranchId, BranchInfo } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import type { Pair } from '../../run/session/pair.ts';
-import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';
 import { branchWithAncestors, continuesAction, findBranch } from '../../run/state/branches.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { describeChange } from './Change.tsx';
@@ -47,8 +45,7 @@ function listInOrder(session: Session, pair: Pair | null | undefined): Listed[] 
 /** The branches of A and B right after an action. Where the two would be the same, A shows the run without it. */
 function branchesShowing(pair: Pair, number: number): BranchId[] {
   const after = pair.runs.map((run) => pair.branchAfter(run, findLatest(run), number));
-  const [a, b] = pair.runs.map((run, at) => scenarioOfBranch(run.store.getState(), after[at]!));
-  return isSameJson(a, b) ? after.with(0, pair.branchAfter(pair.runs[0], after[0]!, number - 1)) : after;
+  return pair.areSame(after) ? after.with(0, pair.branchAfter(pair.runs[0], after[0]!, number - 1)) : after;
 }
 
 /** A clicked action shows its own steps, although an earlier request is followed. */

@@ -8,7 +8,9 @@ import type { Result, BranchEdit, BranchId, OpenRequest, SharedActions } from '.
 import type { Action, Intervention } from '../../../workers/core/model/intervention.ts';
 import { isSystem } from '../../../workers/core/model/members.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
+import { scenarioOfBranch } from '../state/branch-scenario.ts';
 import { branchWithAncestors, continuesAction, placeOf, sourceBranch } from '../state/branches.ts';
 import type { Screen } from '../playback/screen.ts';
 import { branchOf, counterpartPacket, counterpartSelection, scenarioOf } from './counterparts.ts';
@@ -200,12 +202,21 @@ export class Pair {
     return this.runs.filter((_run, at) => numbers[at] === Math.max(...numbers));
   }
 
-  /** The runs changed by the latest action since the comparison began. An edit of only one design does not count. */
+  /** Whether the two runs are the same on these branches, and so have nothing to compare. */
+  areSame(branches: readonly BranchId[] = this.runs.map((run) => placeOf(run).branch)): boolean {
+    const [a, b] = this.runs.map((run, at) => scenarioOfBranch(run.store.getState(), branches[at]!));
+    return isSameJson(a, b);
+  }
+
+  /**
+   * The runs changed by the latest action since the comparison began, or by any once Undo has made them the same. An
+   * edit of only one design does not count.
+   */
   actedIn(): readonly OpenSession[] {
     return this.lastDone().filter((run, _at, affected) => {
       const { edit, branch } = branchOf(run);
       const isAction = edit !== null && (edit.kind !== 'draw' || affected.length > 1);
-      return isAction && this.numberOf(run, branch) > this.actionsBefore;
+      return isAction && (this.numberOf(run, branch) > this.actionsBefore || this.areSame());
     });
   }
 
