@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { runYaml } from '../../testing/system-yaml.ts';
 
 const system = (events = '') => `
@@ -49,6 +49,32 @@ test('the cluster that has no leader is the one that is named', () => {
 test('a cluster that has its leader back is not called slow', () => {
   const { cause } = runYaml(system('{ at: 3s, crash: [config-1, config-2] }, { at: 6s, restart: config-1 }'));
   expect(cause).toMatchObject({ name: 'config', reason: 'was-leaderless' });
+});
+
+describe('of a cluster of three', () => {
+  const causeAfter = (events: string) =>
+    runYaml(`
+      parts:
+        users: { is: clients, rate: 20/s, timeout: 1s, calls: api }
+        api: { is: service, calls: db, publishes: bus }
+        db: raft
+        bus: kafka
+        worker: { is: service, consumes: bus }
+      events: [${events}]
+      until: 14s`).cause;
+
+  test('the cut link to the leader is the cause', () => {
+    expect(causeAfter('{ at: 6s, cut: [api, db-1] }')).toMatchObject({ name: 'api-db-1', reason: 'unreachable' });
+  });
+
+  test('the lack of a leader is the cause, and not a harmless cut before it', () => {
+    const events = '{ at: 3s, cut: [api, db-3] }, { at: 6s, crash: [db-1, db-2] }';
+    expect(causeAfter(events)).toMatchObject({ name: 'db', reason: 'leaderless' });
+  });
+
+  test('the one broker that was paused is named after its repair too', () => {
+    expect(causeAfter('{ at: 6s, pause: bus-1, for: 3s }')).toMatchObject({ instance: 'bus-1', reason: 'was-paused' });
+  });
 });
 
 test('a broker that is cut off stalls its own consumers alone', () => {

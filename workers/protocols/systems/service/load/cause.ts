@@ -102,21 +102,22 @@ function nameWay({ place, standsOut, failed }: Ranked, locator: Locator): Bottle
 function nameHoldUp(ranked: Ranked, parts: readonly Part[], { first, query }: Period, locator: Locator): Bottleneck {
   const { place, standsOut, failed } = ranked;
   const { part, node, caller, reason } = place;
-  const found =
-    caller === null ? ({ name: part, kind: 'part', failed, reason } as Bottleneck) : nameWay(ranked, locator);
-  if (found.kind === 'link') return found;
+  const atPart = { name: part, kind: 'part', failed, reason } as Bottleneck;
   const leaderlessUntil = query.leaderless.get(node) ?? -Infinity;
   const hasCandidates = [...query.leaderless].some(([server, until]) => until === Infinity && !locator.stopped(server));
-  if (leaderlessUntil === Infinity && hasCandidates) return { ...found, reason: 'leaderless' };
+  if (leaderlessUntil === Infinity && hasCandidates) return { ...atPart, reason: 'leaderless' };
+  const found = caller === null ? atPart : nameWay(ranked, locator);
+  if (found.kind === 'link') return found;
   // Calls from the time without a leader wait for their retries beyond its end.
   if (reason === 'slow' && leaderlessUntil + CALM > first.time) return { ...found, reason: 'was-leaderless' };
   const nodes = parts.find(({ name }) => name === part)?.nodes ?? [];
   const isStopped = (instance: NodeId): boolean => locator.stopped(instance)?.reason === reason;
   const isPartlyStopped = isStopped(node) && nodes.some((other) => !isStopped(other) && !locator.isOnStandby(other));
+  const hasStopped = reason === 'down' || reason === 'paused';
   // `parts` lacks the brokers, but a part's only node has the part's own name.
-  const hasSeveral = isStopped(node) ? node !== part : nodes.length > 1;
+  const hasSeveral = hasStopped ? node !== part : nodes.length > 1;
   const isOneOfSeveral = isPartlyStopped || (standsOut && hasSeveral);
-  const hasRecovered = (reason === 'down' || reason === 'paused') && !isStopped(node);
+  const hasRecovered = hasStopped && !isStopped(node);
   return {
     ...found,
     reason: hasRecovered ? `was-${reason}` : found.reason,

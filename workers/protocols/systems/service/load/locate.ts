@@ -99,15 +99,14 @@ export class Locator {
   }
 
   /**
-   * A replicated store as a whole, or the way to it if the client is cut off from all its servers.
+   * A replicated store as a whole, or the client's cut links to it: a client that cannot reach the leader gets nothing done.
    * @param turn chooses the link or the crashed server, so that many requests are spread evenly over them
    */
   atStore(client: NodeId, servers: readonly NodeId[], reason: RequestSite['reason'], turn: number): RequestSite {
     const running = servers.filter((node) => this.worldView.isUp(node));
     if (running.length === 0) return this.place(servers[turn % servers.length]!, 'down');
     const cut = running.flatMap((node) => this.cutLinks(node)).filter(({ caller }) => caller === client);
-    const isCutOff = reason === 'slow' && cut.length > 0 && cut.length === running.length;
-    return isCutOff ? cut[turn % cut.length]! : this.place(servers[0]!, reason);
+    return reason === 'slow' && cut.length > 0 ? cut[turn % cut.length]! : this.place(servers[0]!, reason);
   }
 
   cutLinks(node: NodeId): readonly RequestSite[] {
