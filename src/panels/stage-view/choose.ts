@@ -26,8 +26,8 @@ export function viewOfScenario(scenario: Scenario): StageView {
 export function viewOfSettings({ branches, branch }: SessionState): StageView | undefined {
   const changed = branchWithAncestors(branches, branch)
     .flatMap(({ edit }) => (edit?.kind === 'add' && edit.do.kind === 'configure' ? edit.do : []))
-    .flatMap(({ process, set }) => Object.keys(set).map((setting) => `${process}.${setting}`));
-  return changed.map((setting) => ofSettings.get(setting)).find(Boolean);
+    .flatMap(({ process, set }) => Object.keys(set).map((setting) => ofSettings.get(process)?.[setting]));
+  return changed.find(Boolean);
 }
 
 function defaultView({ processes, topology: { nodes }, runs }: Scenario): StageView {

@@ -2,7 +2,7 @@ import type { FamilyViews } from '../../core/model/presentation/stage-view.ts';
 
 export const stageViews: FamilyViews = {
   defaults: { balance: { kind: 'network' } },
-  ofSettings: { 'balance.weights': { kind: 'chart', id: 'shares' } },
+  ofSettings: { balance: { weights: { kind: 'chart', id: 'shares' } } },
   named: {
     balance: { kind: 'chart', id: 'shares' },
     'balance-losing-a-server': { kind: 'ring', nodes: ['LB'], mark: 'user-14' },

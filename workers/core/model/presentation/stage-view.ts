@@ -36,6 +36,6 @@ export type FamilyViews = {
   readonly defaults: { readonly [protocol: string]: StageView };
   /** By the id of a built-in scenario. They are kept apart from it, so that its old recordings have them too. */
   readonly named: { readonly [scenario: string]: StageView };
-  /** By `PROTOCOL.SETTING`: what joins a network without a view, once the user has changed that setting. */
-  readonly ofSettings?: { readonly [setting: string]: StageView };
+  /** By protocol and setting: what joins a network without a view, once the user has changed that setting. */
+  readonly ofSettings?: { readonly [protocol: string]: { readonly [setting: string]: StageView } };
 };
