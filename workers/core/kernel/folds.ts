@@ -269,7 +269,9 @@ export class Folds {
       }),
     );
     const regions = new Map(world.nodes.flatMap(({ spec }) => (spec.region ? [[spec.id, spec.region]] : [])));
-    const query = { time, ...this.#systemTimes, worldView: new KernelWorldView(world), report, leaderless, regions };
+    const { faults } = this.accounts(world)[0]!.kept.account;
+    const worldView = new KernelWorldView(world);
+    const query = { time, ...this.#systemTimes, worldView, report, faults, leaderless, regions };
     const value = this.#recorded(world, this.#system);
     if (period === 'whole') return this.#system.read(value, { ...query, period });
     const before = { value: this.#recorded(period.world, this.#system), worldView: new KernelWorldView(period.world) };

@@ -4,6 +4,7 @@ import type { TapeEvent } from '../event.ts';
 import type { WorkReport } from '../headline.ts';
 import type { Fold, WorldView } from '../invariant.ts';
 import type { Nanoseconds } from '../time.ts';
+import type { Fault } from '../work/outages.ts';
 import type { TextRef } from './view.ts';
 
 /**
@@ -125,6 +126,7 @@ export type SystemQuery = SystemTimes & {
   readonly time: Nanoseconds;
   readonly worldView: WorldView;
   readonly report: WorkReport;
+  readonly faults: readonly Fault[];
   /** For the nodes of a cluster that has had no leader for too long: until when, or Infinity if it still has none. */
   readonly leaderless: ReadonlyMap<string, Nanoseconds>;
   /** The region of each node that has one. */

@@ -50,6 +50,10 @@ export function causeOf(faults: readonly Fault[], earliest: Nanoseconds, from: N
   return recent.findLast(({ isRepair }) => !isRepair) ?? recent.at(-1) ?? null;
 }
 
+export function hasFaultBetween(faults: readonly Fault[], after: Nanoseconds, until: Nanoseconds): boolean {
+  return faults.some(({ time, isRepair }) => !isRepair && after < time && time <= until);
+}
+
 /** Joins several outages, which are sorted by start time, into one. */
 export function joinOutages(parts: readonly (RunOutage & { readonly layer?: string })[]): RunOutage {
   const layers = [...new Set(parts.map(({ layer }) => layer))];

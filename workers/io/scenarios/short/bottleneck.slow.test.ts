@@ -134,6 +134,28 @@ describe('a fault is the cause, and not the queue that it leaves', () => {
   });
 });
 
+describe('an overload is the cause, and not a short fault at its beginning', () => {
+  const rate = (at: string, perSecond: number) => `{ at: ${at}, configure: users, set: { rate: ${perSecond}/s } }`;
+  const causeOf = (parts: string, events: readonly string[]) =>
+    runYaml(`{ parts: { users: { is: clients, rate: 30/s, timeout: 1s, calls: api }, ${parts} },
+      events: [${events.join()}], until: 12s }`).cause;
+  const calling = 'api: { is: service, workers: 500, calls: db }, db: { is: service, workers: 1, work: 12ms }';
+
+  test.each([
+    ['after', [rate('3s', 200), '{ at: 3500ms, crash: api, for: 300ms }']],
+    ['before', ['{ at: 3s, pause: api, for: 1200ms }', rate('4s', 200), rate('5s', 30)]],
+  ])('a fault just %s a surge', (_when, events) => {
+    expect(causeOf(calling, events)).toMatchObject({ name: 'db', reason: 'waiting' });
+  });
+
+  test('a consumer’s pause before a surge that it is still working off', () => {
+    const parts =
+      'api: { is: service, publishes: bus }, bus: rabbitmq, worker: { is: service, workers: 1, work: 20ms, consumes: bus }';
+    const events = ['{ at: 3s, pause: worker, for: 1500ms }', rate('5s', 150), rate('9s', 20)];
+    expect(causeOf(parts, events)).toMatchObject({ name: 'worker', reason: 'waiting' });
+  });
+});
+
 test('an answer that is under way at its timeout is not charged to its healthy link', () => {
   const { kernel, report } = runYaml(`
     parts:

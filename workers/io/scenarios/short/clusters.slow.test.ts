@@ -72,6 +72,18 @@ describe('of a cluster of three', () => {
     expect(causeAfter(events)).toMatchObject({ name: 'db', reason: 'leaderless' });
   });
 
+  test.each([
+    ['slow', 'set-link: [api, db-1], latency: 700ms'],
+    ['was-leaderless', 'crash: [db-1, db-2], for: 5s'],
+  ])('a store that is %s is the cause, and not a cut link to a follower', (reason, event) => {
+    expect(causeAfter(`{ at: 3s, cut: [api, db-3] }, { at: 6s, ${event} }`)).toMatchObject({ name: 'db', reason });
+  });
+
+  test('a slow store is not said to lack a leader because it once did', () => {
+    const slow = '{ at: 7s, set-link: [[api, db-1], [api, db-2], [api, db-3]], latency: 700ms }';
+    expect(causeAfter(`{ at: 3s, crash: [db-1, db-2], for: 1s }, ${slow}`)).toMatchObject({ reason: 'slow' });
+  });
+
   test('the one broker that was paused is named after its repair too', () => {
     expect(causeAfter('{ at: 6s, pause: bus-1, for: 3s }')).toMatchObject({ instance: 'bus-1', reason: 'was-paused' });
   });

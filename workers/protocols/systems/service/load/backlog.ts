@@ -3,6 +3,7 @@ import { periodsOfGroup } from '../../../../core/model/headline.ts';
 import { SATURATED } from '../../../../core/model/presentation/system.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { hasFaultBetween } from '../../../../core/model/work/outages.ts';
 import type { Span } from '../../../../core/model/work/score.ts';
 import { isWell } from '../../../../core/model/work/state.ts';
 import { tableGet } from '../../../../core/util/table.ts';
@@ -13,7 +14,7 @@ import { countInPeriod, findConsumerGroup, workingInstances, type Part, type Per
 /** An instance's busy workers in its last second. A consumer may be saturated with one, as with a prefetch of 1. */
 function meanBusy(node: NodeId, { worldView }: Locator): number {
   const [state] = workingInstances(worldView, [node]);
-  return state ? state.workers * (state.load.seconds.at(-1) ?? 0) : Infinity;
+  return state ? state.workers * (state.load.seconds.at(-1) ?? 1) : Infinity;
 }
 
 /** Where a consumer's backlog is held up: at its stopped instances and busy workers or, without any, at the broker. */
@@ -59,8 +60,9 @@ function chargeLasting(part: Part, group: Group, start: Nanoseconds, period: Per
   const held = locateBacklog(part, locator);
   // Idle consumers show no place. After a fault, their messages may wait in a producer or for a rebalance.
   const isIdle = held.every((place) => isQueue(place) && place.via.length === 0 && !part.nodes.includes(place.node));
-  // Consumers that are catching up are not overloaded: they work off what a fault has left.
-  const isCatchingUp = held.every(isQueue) && group.recent.done > group.recent.offered;
+  // Consumers that catch up, with no further fault since, are not overloaded: they work off what the first has left.
+  const isUndisturbed = !hasFaultBetween(period.query.faults, start, period.last.time);
+  const isCatchingUp = isUndisturbed && held.every(isQueue) && group.recent.done > group.recent.offered;
   const onset = isIdle || isCatchingUp ? locateOnset(part, group, start, period) : [];
   // Messages whose handling has failed are charged where it did. The other failures are the broker's drops.
   const dropped = Math.max(0, group.recent.failed - countInPeriod(period, part.nodes, 'failed'));

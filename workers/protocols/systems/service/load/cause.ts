@@ -3,7 +3,7 @@ import type { Bottleneck } from '../../../../core/model/presentation/system.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { DEADLINE_MIN } from '../../../../core/model/work/judge.ts';
-import { sumOutages, type RunOutage } from '../../../../core/model/work/outages.ts';
+import { hasFaultBetween, sumOutages, type RunOutage } from '../../../../core/model/work/outages.ts';
 import { CALM } from '../../../../core/model/work/recovery.ts';
 import { ALARM } from '../../../../core/model/work/score.ts';
 import { covers } from '../../../../core/model/work/state.ts';
@@ -99,17 +99,18 @@ function nameWay({ place, standsOut, failed }: Ranked, locator: Locator): Bottle
   return { name: part, kind: 'part', failed, reason: isCut ? 'cut-off' : 'unreachable' };
 }
 
-function nameHoldUp(ranked: Ranked, parts: readonly Part[], { first, query }: Period, locator: Locator): Bottleneck {
+function nameHoldUp(ranked: Ranked, parts: readonly Part[], { last, query }: Period, locator: Locator): Bottleneck {
   const { place, standsOut, failed } = ranked;
   const { part, node, caller, reason } = place;
-  const atPart = { name: part, kind: 'part', failed, reason } as Bottleneck;
+  const found =
+    caller === null ? ({ name: part, kind: 'part', failed, reason } as Bottleneck) : nameWay(ranked, locator);
+  if (found.kind === 'link') return found;
   const leaderlessUntil = query.leaderless.get(node) ?? -Infinity;
   const hasCandidates = [...query.leaderless].some(([server, until]) => until === Infinity && !locator.stopped(server));
-  if (leaderlessUntil === Infinity && hasCandidates) return { ...atPart, reason: 'leaderless' };
-  const found = caller === null ? atPart : nameWay(ranked, locator);
-  if (found.kind === 'link') return found;
+  if (leaderlessUntil === Infinity && hasCandidates) return { ...found, reason: 'leaderless' };
   // Calls from the time without a leader wait for their retries beyond its end.
-  if (reason === 'slow' && leaderlessUntil + CALM > first.time) return { ...found, reason: 'was-leaderless' };
+  const awaitsRetries = reason === 'slow' && leaderlessUntil + CALM > last.time;
+  if (reason === 'leaderless' || awaitsRetries) return { ...found, reason: 'was-leaderless' };
   const nodes = parts.find(({ name }) => name === part)?.nodes ?? [];
   const isStopped = (instance: NodeId): boolean => locator.stopped(instance)?.reason === reason;
   const isPartlyStopped = isStopped(node) && nodes.some((other) => !isStopped(other) && !locator.isOnStandby(other));
@@ -125,15 +126,21 @@ function nameHoldUp(ranked: Ranked, parts: readonly Part[], { first, query }: Pe
   };
 }
 
-/** Moves the fault that began the period's worst outage before the queue that it has left, which may do more harm. */
+/**
+ * Puts the only fault of the period's worst outage before the queue that it has left, which may do more harm. A queue
+ * that has not drained is a cause of its own.
+ */
 function withOriginFirst(places: readonly Ranked[], { first, query }: Period): readonly Ranked[] {
   if (!places[0] || !isQueue(places[0].place)) return places;
   const outages = query.report.outages.filter(({ to }) => (to ?? Infinity) > first.time);
-  const from = maxBy(outages, ({ failed, late, overdue }) => failed + late + overdue)?.cause?.time ?? Infinity;
+  const { cause, to } = maxBy(outages, ({ failed, late, overdue }) => failed + late + overdue) ?? {};
+  if (!cause?.isBreak || !to || hasFaultBetween(query.faults, cause.time, to)) return places;
+  const from = cause.time;
   const isOrigin = ({ reason, caller, since }: Charge): boolean =>
     (reason === 'down' || reason === 'paused' || caller !== null) && covers({ from, to: from + DEADLINE_MIN }, since);
-  const origins = places.flatMap((ranked) => ranked.charges.filter(isOrigin).map((place) => ({ ...ranked, place })));
-  return [...origins.slice(0, 1), ...places];
+  const origin = places.find(({ charges }) => charges.some(isOrigin));
+  if (!origin) return places;
+  return [{ ...origin, place: origin.charges.find(isOrigin)! }, ...places.filter((each) => each !== origin)];
 }
 
 /**

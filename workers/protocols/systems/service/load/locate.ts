@@ -3,6 +3,7 @@ import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { Bottleneck, SystemTimes } from '../../../../core/model/presentation/system.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { otherEnd, type LinkSpec, type NodeId } from '../../../../core/model/topology.ts';
+import { isObject } from '../../../../core/util/json.ts';
 import { numberMapGet, numberMapValues } from '../../../../core/util/number-map.ts';
 import { tableValues } from '../../../../core/util/table.ts';
 import type { ForwardedRequest } from '../../../balancing/balancer.ts';
@@ -99,14 +100,23 @@ export class Locator {
   }
 
   /**
-   * A replicated store as a whole, or the client's cut links to it: a client that cannot reach the leader gets nothing done.
+   * A replicated store as a whole, or the way to it if the client is cut off from its leader.
    * @param turn chooses the link or the crashed server, so that many requests are spread evenly over them
    */
   atStore(client: NodeId, servers: readonly NodeId[], reason: RequestSite['reason'], turn: number): RequestSite {
     const running = servers.filter((node) => this.worldView.isUp(node));
     if (running.length === 0) return this.place(servers[turn % servers.length]!, 'down');
+    if (reason !== 'slow') return this.place(servers[0]!, reason);
+    const leaders = 2 * running.length > servers.length ? running.filter((node) => this.#leads(node)) : [];
+    if (leaders.length === 0) return this.place(servers[0]!, 'leaderless');
     const cut = running.flatMap((node) => this.cutLinks(node)).filter(({ caller }) => caller === client);
-    return reason === 'slow' && cut.length > 0 ? cut[turn % cut.length]! : this.place(servers[0]!, reason);
+    const isCutOff = leaders.every((leader) => cut.some(({ node }) => node === leader));
+    return isCutOff ? cut[turn % cut.length]! : this.place(servers[0]!, reason);
+  }
+
+  #leads(server: NodeId): boolean {
+    const state = this.worldView.state(server, 'raft');
+    return isObject(state) && state['role'] === 'leader';
   }
 
   cutLinks(node: NodeId): readonly RequestSite[] {
