@@ -15,4 +15,12 @@ export { fieldsOfHead, httpHead, lengthAsText, lengthOfHead, percentEncode, type
 export { departureWarnings } from './balance/departures.ts';
 export { balancerPanels, balancerView } from './balance/panels.ts';
 export { balanceMessageSize, headerLength } from './balance/size.ts';
-export type { BalancerState, ForwardedRequest, Message, RequestContext, Status, Timer } from './balance/state.ts';
+export type {
+  BalancerState,
+  ForwardedRequest,
+  Message,
+  PendingRetry,
+  RequestContext,
+  Status,
+  Timer,
+} from './balance/state.ts';

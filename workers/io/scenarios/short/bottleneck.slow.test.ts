@@ -156,6 +156,17 @@ describe('an overload is the cause, and not a short fault at its beginning', () 
   });
 });
 
+test('a request that a balancer will try again waits for its dead server, and not on a link', () => {
+  const { cause } = runYaml(`
+    parts:
+      users: { is: clients, rate: 30/s, timeout: 3s, calls: lb }
+      lb: { is: balancer, like: haproxy, calls: api }
+      api: { is: service, count: 2 }
+    events: [{ at: 2s, crash: api-2 }]
+    until: 8s`);
+  expect(cause).toMatchObject({ instance: 'api-2', reason: 'down' });
+});
+
 test('an answer that is under way at its timeout is not charged to its healthy link', () => {
   const { kernel, report } = runYaml(`
     parts:

@@ -6,7 +6,7 @@ import { otherEnd, type LinkSpec, type NodeId } from '../../../../core/model/top
 import { isObject } from '../../../../core/util/json.ts';
 import { numberMapGet, numberMapValues } from '../../../../core/util/number-map.ts';
 import { tableValues } from '../../../../core/util/table.ts';
-import type { ForwardedRequest } from '../../../balancing/balancer.ts';
+import type { ForwardedRequest, PendingRetry } from '../../../balancing/balancer.ts';
 import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { queuedJobs } from '../../../shared/requests/queue.ts';
 import { poolFor } from '../calling/pools.ts';
@@ -39,7 +39,7 @@ export type Sent = { readonly client: NodeId; readonly request: number; readonly
 
 /** The requests and calls at a node. `workers`: the requests that occupy its workers, and so block its queue. */
 type Contents = {
-  readonly bySpan: ReadonlyMap<string, Job | ForwardedRequest>;
+  readonly bySpan: ReadonlyMap<string, Job | ForwardedRequest | PendingRetry>;
   readonly workers: readonly (Job | ForwardedRequest)[];
   readonly calls: readonly Call[];
 };
@@ -154,7 +154,8 @@ export class Locator {
     if (!state) return noContents;
     if (state.role === 'balancer') {
       const workers = [...numberMapValues(state.underway), ...numberMapValues(state.connecting)];
-      return { bySpan: new Map(workers.map((each) => [spanOf(each.client, each.request), each])), workers, calls: [] };
+      const held = [...workers, ...state.again];
+      return { bySpan: new Map(held.map((each) => [spanOf(each.client, each.request), each])), workers, calls: [] };
     }
     const [busy, calling] = [state.busy, state.calling].map((map) => numberMapValues<{ job: Job }>(map).map(jobOf));
     const jobs = [...busy!, ...calling!, ...tableValues(state.cache.fetching).flat()];
@@ -208,9 +209,13 @@ export class Locator {
     return queuedJobs(state.waiting, 'FIFO').some(({ scope }) => scope.parent === span);
   }
 
-  #ofBegun(node: NodeId, begun: Job | ForwardedRequest): RequestSite {
+  #ofBegun(node: NodeId, begun: Job | ForwardedRequest | PendingRetry): RequestSite {
     const config = configOf(service, this.worldView, node)!;
     if ('server' in begun) return this.ofRequest(node, config.servers[begun.server]!, begun);
+    if ('due' in begun) {
+      const tried = config.servers[begun.history!.tried.at(-1)!]!;
+      return reachedFrom(node, this.stopped(tried) ?? this.place(tried, 'usual'));
+    }
     const { id, scope, source, arrivedAt } = begun;
     const { role, busy, calling } = stateOf(service, this.worldView, node) as InstanceState;
     const { calls } = this.contents(node);
