@@ -183,7 +183,7 @@ export const texts = {
   'service.field.utilisation': 'Utilisation, last ≤60 s',
   'service.field.connections': 'Connections in use',
   'service.field.workers': 'Busy workers',
-  'service.field.waiting': 'Waiting',
+  'service.field.waiting': 'Queued requests',
   'service.field.entries': 'Entries',
   'service.field.hits': 'Hit ratio',
   'service.field.calls': 'Calls in flight',

@@ -170,7 +170,7 @@ export const texts = {
   'service.field.utilisation': '利用率（至多最近 60 s）',
   'service.field.connections': '占用的连接',
   'service.field.workers': '忙碌的工作线程',
-  'service.field.waiting': '排队中',
+  'service.field.waiting': '排队的请求',
   'service.field.entries': '缓存条目',
   'service.field.hits': '命中率',
   'service.field.calls': '进行中的调用',
