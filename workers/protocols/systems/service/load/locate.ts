@@ -107,16 +107,17 @@ export class Locator {
     const running = servers.filter((node) => this.worldView.isUp(node));
     if (running.length === 0) return this.place(servers[turn % servers.length]!, 'down');
     if (reason !== 'slow') return this.place(servers[0]!, reason);
-    const leaders = 2 * running.length > servers.length ? running.filter((node) => this.#leads(node)) : [];
+    const leaders = 2 * running.length > servers.length ? running.filter((node) => this.#mayLead(node)) : [];
     if (leaders.length === 0) return this.place(servers[0]!, 'leaderless');
     const cut = running.flatMap((node) => this.cutLinks(node)).filter(({ caller }) => caller === client);
     const isCutOff = leaders.every((leader) => cut.some(({ node }) => node === leader));
     return isCutOff ? cut[turn % cut.length]! : this.place(servers[0]!, reason);
   }
 
-  #leads(server: NodeId): boolean {
+  /** The full form allows other logs than Raft, and then any server may be the leader. */
+  #mayLead(server: NodeId): boolean {
     const state = this.worldView.state(server, 'raft');
-    return isObject(state) && state['role'] === 'leader';
+    return !isObject(state) || state['role'] === 'leader';
   }
 
   cutLinks(node: NodeId): readonly RequestSite[] {
