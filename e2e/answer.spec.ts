@@ -6,6 +6,7 @@ import {
   answerCard,
   backToAction,
   button,
+  cutOneByOne,
   caption,
   clickAt,
   cutByScissors,
@@ -174,12 +175,7 @@ test('side by side, the steps of a second cut leave out the first, which was mad
 
 test('side by side, an earlier action is listed, and a click shows the runs without and with it', async ({ page }) => {
   await openScenario(page, 'routing-textbook');
-  for (const ends of ['u–x', 'y–z']) {
-    await link(page, ends).press('x');
-    await settle(page);
-    await button(page, 'Go to the result').click();
-    await settle(page);
-  }
+  await cutOneByOne(page, ['u–x', 'y–z']);
   await inCard(page, 'See both side by side').click();
   await expect(run(page, 'A')).toContainText('Without “Cut y–z”', WORK);
   await expect(answerCard(page).locator('.chip')).toHaveText('Cut y–z');
@@ -198,12 +194,7 @@ test('side by side, an earlier action is listed, and a click shows the runs with
 
 test('side by side, Undo leads to the steps and answer of the action before', async ({ page }) => {
   await openScenario(page, 'routing-textbook');
-  for (const ends of ['u–x', 'y–z', 'u–v']) {
-    await link(page, ends).press('x');
-    await settle(page);
-    await button(page, 'Go to the result').click();
-    await settle(page);
-  }
+  await cutOneByOne(page, ['u–x', 'y–z', 'u–v']);
   await inCard(page, 'See both side by side').click();
   await expect(run(page, 'A')).toContainText('Without “Cut u–v”', WORK);
   await page.keyboard.press('ControlOrMeta+z');

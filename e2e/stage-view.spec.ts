@@ -1,7 +1,7 @@
 // The view that explains a run stands on the stage with its network.
 import { readFile } from 'node:fs/promises';
 import { isAccessible } from './support/accessible.ts';
-import { button, link, openScenario, settle, visit, WORK } from './support/person.ts';
+import { button, cutOneByOne, link, openScenario, visit, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test('the logs frame the entry in question, also at the crashed leader, and go into a saved picture', async ({
@@ -32,12 +32,7 @@ test('two searches side by side have one legend, which stands clear of their tab
 
 test('a settled node whose distance widens it keeps the colour of the others', async ({ page }) => {
   await openScenario(page, 'routing-textbook');
-  for (const ends of ['u–x', 'y–z']) {
-    await link(page, ends).press('x');
-    await settle(page);
-    await button(page, 'Go to the result').click();
-    await settle(page);
-  }
+  await cutOneByOne(page, ['u–x', 'y–z']);
   await button(page, 'See both side by side').click();
   const usual = page.locator('.two .searched.settled .box').first();
   const fill = await usual.evaluate((box) => getComputedStyle(box).fill);

@@ -308,3 +308,13 @@ export async function relativePlace(page: Page, label: string, from: string, to:
   const unit = Math.hypot(end.x - origin.x, end.y - origin.y);
   return { x: (at.x - origin.x) / unit, y: (at.y - origin.y) / unit };
 }
+
+/** Cuts these links, and goes to the result of each cut before the next. */
+export async function cutOneByOne(page: Page, links: readonly string[]): Promise<void> {
+  for (const ends of links) {
+    await link(page, ends).press('x');
+    await settle(page);
+    await button(page, 'Go to the result').click();
+    await settle(page);
+  }
+}
