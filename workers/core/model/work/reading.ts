@@ -12,7 +12,7 @@ import {
   type AccountRules,
   type Agreement,
 } from './account.ts';
-import { DEADLINE_MIN, deadlineOf, judge, type Units } from './judge.ts';
+import { DEADLINE_MIN, deadlineOf, isOverdue, judge, type Units } from './judge.ts';
 import { outcomesSince, type Outcomes, type WorkCounts } from './measure.ts';
 import { causeOf, periodsOf, type RunOutage } from './outages.ts';
 import type { GroupOutage, Span } from './score.ts';
@@ -21,7 +21,7 @@ import { noTotals, SLOTS, windowIndex, windowStart, type Tally, type Totals } fr
 
 /**
  * One group of clients or consumers, over the `whole` run and the `recent` period. Of the overdue units, `recent` has
- * those that became overdue in it: a backlog of many seconds would outnumber its answers, and become their median.
+ * those whose deadline passed in it: a backlog of many seconds would outnumber its answers, and become their median.
  */
 export type GroupReading = {
   readonly name: string;
@@ -101,16 +101,17 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
   const { offered, done, late, failed, delays, history } = tally;
   const { outages, otherwise, overdueAt } = judge(history, units, time);
   const open = units.map((each) => ({ since: each.since, count: each.count, overdueAt: overdueAt(each) }));
-  const withOverdueSince = (from: Nanoseconds): Outcomes => {
+  const withOverdue = (isCounted: (each: Units) => boolean): Outcomes => {
     const waits: Nanoseconds[] = [];
-    for (const { since, count, overdueAt: at } of open) {
-      if (from <= at && at < time) for (let unit = 0; unit < count; unit++) waits.push(time - since);
+    for (const each of units) {
+      if (isCounted(each)) for (let unit = 0; unit < each.count; unit++) waits.push(time - each.since);
     }
     const overdue = waits.length;
     return { offered, done, late, failed, delays, waits, overdue, pending: offered - done - failed - overdue };
   };
-  const whole = withOverdueSince(0);
-  const recent = outcomesSince(before, { ...withOverdueSince(period.from), delays: { ...delays, max: period.max } });
+  const whole = withOverdue((each) => overdueAt(each) < time);
+  const newlyOverdue = withOverdue((each) => isOverdue(history, each, time) && !isOverdue(history, each, period.from));
+  const recent = outcomesSince(before, { ...newlyOverdue, delays: { ...delays, max: period.max } });
   // A queue fills long before a unit goes bad, so an intervention is sought as far back as a slow unit's own deadline.
   const lookBack = deadlineOf({ ...history.terms, unloadedMean: history.terms.unloaded });
   const runOutages = outages.map((outage) => {
