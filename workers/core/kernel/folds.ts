@@ -329,7 +329,8 @@ export class Folds {
     shown: readonly LargePart[] = LARGE_PARTS,
   ): ChartReading {
     const hidden = new Set<string>(LARGE_PARTS.filter((part) => !shown.includes(part)));
-    const report = (): WorkReport => this.report(world, time)!;
+    let reported: WorkReport | undefined;
+    const report = (): WorkReport => (reported ??= this.report(world, time)!);
     const readings = this.charts.map((chart) => {
       if (hidden.has(chart.part ?? 'charts')) return {};
       const account = this.#accounts.find(({ entry }) => entry?.charts?.includes(chart))!;

@@ -339,6 +339,30 @@ test("the inspector's utilisation falls while an idle instance has no events", (
   expect(percentAt(world.time + 5 * SECOND)).toBeLessThan(percentAt(world.time));
 });
 
+test.each(['kafka', 'rabbitmq'])('the inspector of a slow consumer of %s shows the backlog of its part', (is) => {
+  const { kernel, parts } = runOf(
+    systemOf(
+      {
+        users: users({ calls: ['api'], requests: 200 }),
+        api: fixed(1, { publishes: ['bus'] }),
+        bus: { is },
+        reader: fixed(400, { count: 2, workers: 1, consumes: ['bus'] }),
+      } as Written,
+      { seconds: 8 },
+    ),
+    [],
+    'all',
+  );
+  const { panels } = kernel.folds.chartReading(kernel.world, kernel.worldView);
+  const backlogAt = (id: string) =>
+    panels!
+      .flatMap(({ node, panel }) => (node === id && panel.kind === 'fields' ? panel.fields : []))
+      .find(({ name }) => name === 'service.field.backlog')?.value;
+  const { waiting } = parts.find(({ name }) => name === 'reader')!;
+  expect(waiting).toBeGreaterThan(100);
+  expect(['reader-1', 'reader-2', 'api'].map(backlogAt)).toEqual([`${waiting}`, `${waiting}`, undefined]);
+});
+
 test('the page’s warning names the part at which the requests fail', () => {
   const { kernel } = run(
     { users: users({ calls: ['api'], requests: 400 }), api: fixed(1, { calls: ['a', 'b'] }), a: fixed(1), b: fixed(1) },

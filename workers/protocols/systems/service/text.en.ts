@@ -180,6 +180,7 @@ export const texts = {
   'service.says.hits': '{hits}% hits so far',
   'service.says.waiting': '{busy} busy, {waiting} waiting',
   'service.panel.load': 'Load',
+  'service.field.backlog': 'Backlog of all instances',
   'service.field.utilisation': 'Utilisation, last ≤60 s',
   'service.field.connections': 'Connections in use',
   'service.field.workers': 'Busy workers',

@@ -167,6 +167,7 @@ export const texts = {
   'service.says.hits': '累计命中 {hits}%',
   'service.says.waiting': '处理中 {busy}，排队 {waiting}',
   'service.panel.load': '负载',
+  'service.field.backlog': '所有实例的消息积压',
   'service.field.utilisation': '利用率（至多最近 60 s）',
   'service.field.connections': '占用的连接',
   'service.field.workers': '忙碌的工作线程',

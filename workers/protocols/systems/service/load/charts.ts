@@ -10,6 +10,7 @@ import { emptyTable, tableGet, tableKeys, tableSet, type Table } from '../../../
 import { lastValue, withPoint, type Curve } from '../../../shared/charts/curves.ts';
 import { notesOf } from '../../../shared/folds/notes.ts';
 import { measureBusy } from './counters.ts';
+import { partName } from './locate.ts';
 import {
   countWaiting,
   instanceLoads,
@@ -87,8 +88,9 @@ function lineOf(name: string, { curves, first, running }: History, id: string): 
 }
 
 /** Utilisation changes between an instance's events, so it is measured and is not among the instance's own panels. */
-function loadPanel({ node, utilisation }: InstanceLoad): NodePanel {
+function loadPanel({ node, utilisation }: InstanceLoad, backlog: number | undefined): NodePanel {
   const fields = [{ name: 'service.field.utilisation', value: `${Math.round(100 * utilisation)}%` }];
+  if (backlog !== undefined) fields.push({ name: 'service.field.backlog', value: String(backlog) });
   return { node, panel: fieldsPanel('load', 'service.panel.load', fields) };
 }
 
@@ -110,9 +112,12 @@ export const loadCharts: ChartFold<Histories> = {
 export const loadPanels: ChartFold = {
   part: 'overlay',
   ...stateless,
-  read(_value, time, worldView) {
+  read(_value, time, worldView, _work, report) {
+    // Messages wait at the broker or in its client, so a consumer's own queue stays empty.
+    const consumers = listParts(worldView).filter(({ config }) => config.consumes);
+    const backlogs = new Map(consumers.map((part) => [part.name, countWaiting(part, worldView, report)]));
     // A paused instance holds its workers, but they do no work.
     const running = instanceLoads(worldView, time).filter(({ node }) => !worldView.isPaused(node));
-    return { panels: running.map(loadPanel) };
+    return { panels: running.map((load) => loadPanel(load, backlogs.get(partName(worldView, load.node)))) };
   },
 };
