@@ -105,7 +105,7 @@ export const texts = {
   'answer.route.kept': '从 <n>{from}</n> 到 <n>{to}</n> 的最终路由与不做改动时相同。',
   'answer.route.none': '从 <n>{from}</n> 到 <n>{to}</n> <b>没有可用的路由</b>。',
   'answer.route.back': '<n>{from}</n> 可以到达 <n>{to}</n> 了。',
-  'answer.route.via': '从 <n>{from}</n> 到 <n>{to}</n> 的路由最终改为经过 <n>{via}</n>。',
+  'answer.route.via': '从 <n>{from}</n> 到 <n>{to}</n> 的路由最终经过 <n>{via}</n>。',
   'answer.route.other': '从 <n>{from}</n> 到 <n>{to}</n> 的路由改走别的链路：<n>{path}</n>。',
   'answer.work.worse': '{work}有 <b>{now}/{all}</b> {harm}，占 {share}，原来是 {shareBefore}。',
   'answer.work.better': '{work}{harm}的比例下降了：从 {shareBefore} 降到 <b>{share}</b>（{now}/{all}）。',
