@@ -52,6 +52,17 @@ describe('the rule', () => {
     expect(en.filter((step) => step.includes('queue'))).toEqual(['A request has to wait at db, in a queue of 9.']);
   });
 
+  test('tells the first choice that a new policy makes otherwise', async () => {
+    const policy = { kind: 'configure', process: 'balance', node: 'LB', set: { policy: 'random' } } as const;
+    const { en, steps } = await tell('balance-round-robin', { at: 3 * SECOND, do: [policy] });
+    // Request 298 is the hundredth turn of the first of three servers.
+    expect(en[1]).toBe('LB sends request 298 to S2.');
+    expect(steps[1]!.reason).toEqual({
+      en: 'Without the action: LB sends request 298 to S1.',
+      zh: '没有这个操作时：LB 把请求 298 分给 S1。',
+    });
+  });
+
   test('labels a step of a pair with the run that has it', async () => {
     const { en } = await tell('balance-unequal', { in: 'B', at: SECOND, do: [{ kind: 'crash', node: 'S2' }] });
     expect(en).toContain('[B] S2 crashes.');

@@ -79,12 +79,31 @@ function listSingleNotes(happenings: readonly Worded[]): ReadonlyMap<string, Wor
   return notes;
 }
 
-/** For what happens once in each run: its counterpart, if a second apart or twice as long after the action. */
+/** The first note whose sentence the other run has at the same time with other values, and that counterpart. */
+function findFirstDifference(run: HappeningsRead, other: HappeningsRead): readonly [Worded, Worded] | undefined {
+  const momentOf = ({ event, topic }: Worded): string => `${event.time} ${topic}`;
+  const usual = grouped(other.happenings, momentOf);
+  for (const each of run.happenings) {
+    if (each.source !== 'note' || queueOf(each)) continue;
+    const likes = usual.get(momentOf(each));
+    const differs = (like: Worded): boolean => valuesIn(like, each.slots.same) !== valuesIn(each, each.slots.same);
+    if (likes?.every(differs)) return [each, likes[0]!];
+  }
+  return undefined;
+}
+
+/**
+ * For what happens once in each run: its counterpart, if a second apart or twice as long after the action. A setting
+ * may change only routine, such as a policy's choices, so the first note that it changes has a counterpart too.
+ */
 export function counterpartIn(other: HappeningsRead | undefined, run: HappeningsRead) {
+  const isSetting = run.happenings.find(({ source }) => source === 'action')?.key === 'action.configure';
+  const [changed, unchanged] = (isSetting && other && findFirstDifference(run, other)) || [];
   const notes = listSingleNotes(run.happenings);
   const usualNotes = listSingleNotes(other?.happenings ?? []);
   const start = run.happenings[0]?.event.time ?? 0;
   return (happening: Worded): Worded | undefined => {
+    if (happening === changed) return unchanged;
     const usual = notes.get(happening.topic) && usualNotes.get(happening.topic);
     if (!usual) return undefined;
     const waits = [happening, usual].map(({ event }) => event.time - start);

@@ -2,6 +2,7 @@
 import type { KeyStep } from '../../core/contract/key-steps.ts';
 import { hasOngoingWork } from '../../core/model/headline.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
+import { wholeTopology } from '../../core/model/members.ts';
 import { KEY_STEPS_MAX, type FamilySteps, type StepWording } from '../../core/model/presentation/key-steps.ts';
 import { SECOND } from '../../core/model/time.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
@@ -13,9 +14,9 @@ import { narrowToMembers, type ChangedMembers } from './changed-members.ts';
 import { isLostToFault } from './happenings.ts';
 import { happensAnyway, hasEqual, occursIn } from './news.ts';
 import { keepOnly, readWithAndWithout, type Action, type ComparedRun } from './reading.ts';
-import { asEarlierAction, asScripted, changesNothing, isIgnored, usuallyAt } from './sentences.ts';
+import { asEarlierAction, asScripted, asUsual, changesNothing, isIgnored, usuallyAt } from './sentences.ts';
 import { makeSteps, type Chosen } from './step.ts';
-import { valuesIn, type Worded } from './wording.ts';
+import { fillIn, valuesIn, type Worded } from './wording.ts';
 
 /** A list with fewer steps is filled with ordinary events. */
 const STEPS_FEW = 5;
@@ -100,6 +101,9 @@ function explain(
   const shown = step.wording ? step.slots.same : Object.keys(step.args);
   const like = step.counterpart;
   if (like && valuesIn(like, shown) === valuesIn(step, shown)) return { why: usuallyAt(like.event.time) };
+  if (like?.wording && like.event.time === step.event.time) {
+    return { why: asUsual(fillIn(like.wording.says, [like], wholeTopology(setup.scenario, setup.interventions))) };
+  }
   if (input.kind !== 'intervention' || step.source === 'note' || !step.wording) return {};
   const isThis = ({ id }: AddressedIntervention): boolean => id === input.intervention.id;
   const label = setup.scenario.interventions.some(isThis) ? asScripted : asEarlierAction;

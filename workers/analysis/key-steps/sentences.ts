@@ -34,6 +34,10 @@ export function asEarlierAction(says: StepWording['says']): InEachLanguage {
   };
 }
 
+export function asUsual({ en, zh }: InEachLanguage): InEachLanguage {
+  return { en: `Without the action: ${en}`, zh: `没有这个操作时：${zh}` };
+}
+
 export function usuallyAt(time: Nanoseconds): InEachLanguage {
   const shown = formatFigure('Ms', time / MILLISECOND);
   return { en: `Without the action, this happens at ${shown}.`, zh: `没有这个操作时，这一步发生在 ${shown}。` };
