@@ -163,6 +163,22 @@ describe('an outage', () => {
     expect(judged(units, 1500).spans).toEqual([[1005, null]]);
   });
 
+  test('is not ended by a lucky series if later units hang as before', () => {
+    const isLucky = (number: number) => number >= 188 && number < 200;
+    const units = steady(300, (number) => number % 2 === 0 && !isLucky(number) && HANGS);
+    expect(judged(units, 3000, { overdueAfter: SECOND }).spans).toEqual([[5, null]]);
+  });
+
+  test('stays ended when units hang after a further fault', () => {
+    const units = steady(300, (number) => burst(10, FAILS)(number) || (number >= 130 && number % 2 === 0 && HANGS));
+    expect(judged(units, 1500, {}, [1000, 1300]).spans).toEqual([[1005, 1105]]);
+  });
+
+  test('does not begin at the few failures of an earlier fault', () => {
+    const units = steady(300, (number) => burst(2, FAILS)(number) || (number >= 112 && FAILS));
+    expect(judged(units, 3000, {}, [1000, 1120]).outages).toMatchObject([{ from: 1125 * MILLISECOND, failed: 188 }]);
+  });
+
   test('is one with the next until 125 good units lie between', () => {
     const twice = (good: number) =>
       steady(500, (number) => burst(5, FAILS)(number) || burst(5, FAILS)(number - 5 - good));

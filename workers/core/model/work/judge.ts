@@ -16,6 +16,7 @@ import {
   recounted,
   withBad,
   withGood,
+  withOvertaken,
   withSilence,
   type GroupOutage,
   type Score,
@@ -144,9 +145,9 @@ function scoreAtStop({ score, lastDoneAt, lastOverdueEndAt, lastEndAt }: History
   return closedAtStop(withSilence(score, lastDoneAt, lastEndAt), lastEndAt, lastOverdueEndAt);
 }
 
-/** Closes an outage that is over if a fault lies between its end and new harm at `from`: that is another outage. */
+/** Closes an outage or stretch that is over if a fault lies between its end and new harm at `from`. */
 function closeIfNewFault({ faults }: History, score: Score, from: Nanoseconds): Score {
-  const end = score.outage?.to ?? Infinity;
+  const end = score.outage?.to ?? score.stretch?.until ?? Infinity;
   return isOver(score) && faults.some(({ time }) => end <= time && time <= from) ? closed(score, end) : score;
 }
 
@@ -301,11 +302,18 @@ function scoreSoFar(history: History, isStrict: boolean, now: Nanoseconds): Scor
   let hasUndecided = false;
   for (const [index, units] of line.entries()) {
     const isOpen = !hasEnded(units);
-    const isLate = isStrict && (isOpen ? ageOf(history, units, now) > history.terms.unloaded : index > lastQuick);
+    const isSlow = isOpen ? ageOf(history, units, now) > history.terms.unloaded : index > lastQuick;
+    const isLate = isStrict && isSlow;
     // A unit that has overtaken an undecided one does not prove a recovery.
     const provesNothing = hasUndecided && score.outage !== null && !isLate && !isOpen && units.how === 'done';
-    if (isOpen && !isLate) hasUndecided = true;
-    else if (!provesNothing) score = scored(history, score, units, isLate, now);
+    if (!isOpen || isLate) {
+      if (!provesNothing) score = scored(history, score, units, isLate, now);
+      continue;
+    }
+    hasUndecided = true;
+    if (isSlow && index < lastQuick) {
+      score = withOvertaken(closeIfNewFault(history, score, findDue(history, units, now)), units.count);
+    }
   }
   return score;
 }

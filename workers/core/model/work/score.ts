@@ -28,6 +28,8 @@ type Stretch = {
   /** The bad units by outcome so far. A late one may still be pending. */
   readonly failed: number;
   readonly late: number;
+  /** The good units since the last bad one. */
+  readonly goodSince: number;
 };
 
 /** `to` is null while the outage lasts. `hasStopped`: it has ended only because the work has. */
@@ -84,6 +86,7 @@ export function withBad(score: Score, { at, from, waitedUntil, count, how, hasHu
     bad: before.bad + count,
     failed: before.failed + (how === 'failed' ? count : 0),
     late: before.late + (how === 'late' ? count : 0),
+    goodSince: 0,
   };
   // A hang fills the score at once, because closed-loop clients never have ALARM units pending.
   const points = hasHung ? FULL : Math.min(FULL, score.points + BAD * count);
@@ -106,9 +109,14 @@ export function withGood(score: Score, units: GoodUnits): Score {
   return {
     ...score,
     points: points - count,
-    stretch: { ...stretch, all: stretch.all + count },
+    stretch: { ...stretch, all: stretch.all + count, goodSince: stretch.goodSince + count },
     outage: outage && !isOver(score) ? { ...outage, to: endOf(outage, units) } : outage,
   };
+}
+
+/** Slow units that quick ones have overtaken may yet go bad. They begin no outage, but leave its end unproven. */
+export function withOvertaken(score: Score, count: number): Score {
+  return score.outage ? { ...score, points: Math.min(FULL, score.points + BAD * count) } : score;
 }
 
 /** Records that no unit was completed between two times. */
@@ -153,11 +161,12 @@ export function recounted(score: Score, at: Nanoseconds, failed: number, late: n
 }
 
 /**
- * Whether the outage is over: so many good units have followed that, at the outage's failure rate, they would have
- * included ALARM bad ones.
+ * Whether the outage, or else the stretch, is over: so many good units have followed that, at its failure rate, they
+ * would have included ALARM bad ones.
  */
-export function isOver({ points, outage }: Score): boolean {
-  return outage !== null && (FULL - points) * outage.bad >= ALARM * outage.all;
+export function isOver({ points, stretch, outage }: Score): boolean {
+  if (outage) return (FULL - points) * outage.bad >= ALARM * outage.all;
+  return stretch !== null && stretch.goodSince * stretch.bad >= ALARM * (stretch.all - stretch.goodSince);
 }
 
 export function outagesOf(score: Score, lastDoneAt: Nanoseconds | null, now: Nanoseconds): readonly GroupOutage[] {
