@@ -67,6 +67,13 @@ describe('of a cluster of three', () => {
     expect(causeAfter('{ at: 6s, cut: [api, db-1] }')).toMatchObject({ name: 'api-db-1', reason: 'unreachable' });
   });
 
+  test.each([
+    ['down', 'crash'],
+    ['paused', 'pause'],
+  ])('a leader that is %s is the cause, although another takes over before a request times out', (reason, fault) => {
+    expect(causeAfter(`{ at: 6s, ${fault}: db-1 }`)).toMatchObject({ instance: 'db-1', reason });
+  });
+
   test('the lack of a leader is the cause, and not a harmless cut before it', () => {
     const events = '{ at: 3s, cut: [api, db-3] }, { at: 6s, crash: [db-1, db-2] }';
     expect(causeAfter(events)).toMatchObject({ name: 'db', reason: 'leaderless' });

@@ -100,8 +100,8 @@ export class Locator {
   }
 
   /**
-   * A replicated store as a whole, or the way to it if the client is cut off from its leader.
-   * @param turn chooses the link or the crashed server, so that many requests are spread evenly over them
+   * A replicated store as a whole, or the stopped server or cut link at which the client's oldest request waits.
+   * @param turn chooses among the servers if all have crashed, so that many requests are spread evenly over them
    */
   atStore(client: NodeId, servers: readonly NodeId[], reason: RequestSite['reason'], turn: number): RequestSite {
     const running = servers.filter((node) => this.worldView.isUp(node));
@@ -109,9 +109,14 @@ export class Locator {
     if (reason !== 'slow') return this.place(servers[0]!, reason);
     const leaders = 2 * running.length > servers.length ? running.filter((node) => this.#mayLead(node)) : [];
     if (leaders.length === 0) return this.place(servers[0]!, 'leaderless');
-    const cut = running.flatMap((node) => this.cutLinks(node)).filter(({ caller }) => caller === client);
-    const isCutOff = leaders.every((leader) => cut.some(({ node }) => node === leader));
-    return isCutOff ? cut[turn % cut.length]! : this.place(servers[0]!, reason);
+    const { pending = [] } = (this.worldView.state(client, 'kv') ?? {}) as {
+      readonly pending?: readonly { readonly server: NodeId }[];
+    };
+    const asked = pending[0]?.server ?? leaders[0]!;
+    const cutTo = (server: NodeId) => this.cutLinks(server).find(({ caller }) => caller === client);
+    // A client that is cut off from the leader also waits at the followers, for its next try.
+    const cut = cutTo(leaders.every(cutTo) ? leaders[0]! : asked);
+    return this.stopped(asked) ?? cut ?? this.place(servers[0]!, reason);
   }
 
   /** The full form allows other logs than Raft, and then any server may be the leader. */
