@@ -64,6 +64,8 @@ export type Bottleneck = {
   readonly utilisation?: number;
   /** The instance, if one of several accounts for most of the waiting and failures, or is stopped while others run. */
   readonly instance?: string;
+  /** Of an overloaded part: an instance that is stopped, or a cut link to one. */
+  readonly missing?: { readonly name: string; readonly reason: 'down' | 'paused' | 'unreachable' };
 };
 
 /** The calls from one component to another. `rate` is per second, with retries; `retries` and `failed` are counts. */

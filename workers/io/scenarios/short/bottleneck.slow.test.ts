@@ -134,6 +134,29 @@ describe('a fault is the cause, and not the queue that it leaves', () => {
   });
 });
 
+describe('an overloaded part is named with the instance that it lacks', () => {
+  const causeOf = (event: string) =>
+    runYaml(`
+      parts:
+        users: { is: clients, rate: 120/s, timeout: 5s, calls: lb }
+        lb: { is: balancer, like: haproxy, healthInterval: 100ms, calls: api }
+        api: { is: service, count: 2, workers: 2, work: 25ms }
+      events: [{ at: 2s, ${event} }]
+      until: 20s`).cause;
+
+  test.each([
+    ['crash: api-1', { name: 'api-1', reason: 'down' }],
+    ['cut: [lb, api-1]', { name: 'lb-api-1', reason: 'unreachable' }],
+  ])('after %s', (event, missing) => {
+    expect(causeOf(event)).toMatchObject({ name: 'api', missing });
+  });
+
+  test('but not once that is back', () => {
+    const cause = causeOf('crash: api-1, for: 17s');
+    expect([cause?.name, cause?.missing]).toEqual(['api', undefined]);
+  });
+});
+
 describe('an overload is the cause, and not a short fault at its beginning', () => {
   const rate = (at: string, perSecond: number) => `{ at: ${at}, configure: users, set: { rate: ${perSecond}/s } }`;
   const causeOf = (parts: string, events: readonly string[]) =>

@@ -11,8 +11,8 @@ import { tableForEach, tableGet } from '../../../../core/util/table.ts';
 import { grouped, maxBy } from '../../../../core/util/list.ts';
 import { chargeBacklog } from './backlog.ts';
 import { FAILURE_WEIGHT, isQueue, OUTAGE_SHARE, type Charge } from './charges.ts';
-import type { Locator } from './locate.ts';
-import { findConsumerGroup, type Part, type Period } from './parts.ts';
+import type { Locator, RequestSite } from './locate.ts';
+import { countWaiting, findConsumerGroup, type Part, type Period } from './parts.ts';
 
 /** An instance or link with at least this fraction of its part's charges is named instead of the part. */
 const STANDS_OUT = 0.75;
@@ -86,10 +86,13 @@ function isNotable(own: readonly Charge[], all: readonly Charge[], parts: readon
   return isQueueing || sum(own, ({ failed }) => failed) > Math.max(1, offered / 100);
 }
 
+const findLink = ({ node, caller }: RequestSite, { worldView }: Locator) =>
+  worldView.links.find(({ ends }) => ends.includes(node) && ends.includes(caller!));
+
 /** A hold-up in the network: one link if it stands out and is the only cut one, or else the way to the part. */
 function nameWay({ place, standsOut, failed }: Ranked, locator: Locator): Bottleneck {
   const { part, node, caller } = place;
-  const link = locator.worldView.links.find(({ ends }) => ends.includes(node) && ends.includes(caller!));
+  const link = findLink(place, locator);
   const cuts = locator.cutLinks(node);
   const isCut = cuts.some((cut) => cut.caller === caller);
   const isOneOfCuts = isCut && cuts.length > 1;
@@ -99,7 +102,20 @@ function nameWay({ place, standsOut, failed }: Ranked, locator: Locator): Bottle
   return { name: part, kind: 'part', failed, reason: isCut ? 'cut-off' : 'unreachable' };
 }
 
-function nameHoldUp(ranked: Ranked, parts: readonly Part[], { last, query }: Period, locator: Locator): Bottleneck {
+/** The stopped instance, or the cut link to one, whose share of the work the rest of an overloaded part has to do. */
+function findMissing({ reason, via }: Charge, part: Part, { query }: Period, locator: Locator): Bottleneck['missing'] {
+  const { worldView } = locator;
+  const isQueueing = reason === 'slow' && countWaiting(part, worldView, () => query.report) > 0;
+  if (reason !== 'waiting' && reason !== 'refusing' && !isQueueing) return undefined;
+  const wanted = part.nodes.filter((node) => !locator.isOnStandby(node));
+  const [stopped] = wanted.flatMap((node) => locator.stopped(node) ?? []);
+  if (stopped) return { name: stopped.node, reason: stopped.reason === 'down' ? 'down' : 'paused' };
+  const cut = wanted.flatMap((node) => locator.cutLinks(node)).find(({ caller }) => caller === via.at(-1));
+  return cut && { name: findLink(cut, locator)!.id, reason: 'unreachable' };
+}
+
+function nameHoldUp(ranked: Ranked, parts: readonly Part[], period: Period, locator: Locator): Bottleneck {
+  const { last, query } = period;
   const { place, standsOut, failed } = ranked;
   const { part, node, caller, reason } = place;
   const found =
@@ -111,7 +127,9 @@ function nameHoldUp(ranked: Ranked, parts: readonly Part[], { last, query }: Per
   // Calls from the time without a leader wait for their retries beyond its end.
   const awaitsRetries = reason === 'slow' && leaderlessUntil + CALM > last.time;
   if (reason === 'leaderless' || awaitsRetries) return { ...found, reason: 'was-leaderless' };
-  const nodes = parts.find(({ name }) => name === part)?.nodes ?? [];
+  const own = parts.find(({ name }) => name === part);
+  const nodes = own?.nodes ?? [];
+  const missing = own && caller === null ? findMissing(place, own, period, locator) : undefined;
   const isStopped = (instance: NodeId): boolean => locator.stopped(instance)?.reason === reason;
   const isPartlyStopped = isStopped(node) && nodes.some((other) => !isStopped(other) && !locator.isOnStandby(other));
   const hasStopped = reason === 'down' || reason === 'paused';
@@ -123,6 +141,7 @@ function nameHoldUp(ranked: Ranked, parts: readonly Part[], { last, query }: Per
     ...found,
     reason: hasRecovered ? `was-${reason}` : found.reason,
     ...(isOneOfSeveral && reason !== 'none-ready' && { instance: node }),
+    ...(missing && { missing }),
   };
 }
 

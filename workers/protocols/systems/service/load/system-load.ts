@@ -17,7 +17,10 @@ import { Locator } from './locate.ts';
 import { hasWorkers, listParts, measureFlows, measurePart, measureRegions } from './parts.ts';
 
 export function describeBottleneck(role: 'cause' | 'limit', bottleneck: Bottleneck, period: SystemQuery['period']) {
-  const { name, instance, kind, reason, utilisation = 0 } = bottleneck;
+  const { name, instance, kind, reason, utilisation = 0, missing } = bottleneck;
+  if (missing && role === 'cause') {
+    return { key: `service.cause.missing.${missing.reason}`, args: { part: name, missing: missing.name } };
+  }
   // The cards show the recent utilisation, and a second percentage would seem to contradict them.
   const omitsPercent = reason === 'busy' && period === 'recent';
   const key = `service.${role}.${kind}.${omitsPercent ? 'closest' : reason}`;
