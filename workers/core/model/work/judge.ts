@@ -64,6 +64,8 @@ export type History = {
   strictScore: Score | null;
   offers: number;
   open: number;
+  /** The open units that have left `line`, being overdue. */
+  overdue: number;
   firstOfferedAt: Nanoseconds;
   lastOfferedAt: Nanoseconds;
   lastEndAt: Nanoseconds;
@@ -82,6 +84,7 @@ export function emptyHistory(terms: Terms, now: Nanoseconds): History {
     strictScore: null,
     offers: 0,
     open: 0,
+    overdue: 0,
     firstOfferedAt: now,
     lastOfferedAt: now,
     lastEndAt: now,
@@ -101,6 +104,7 @@ export function copyHistory(history: Readonly<History>): History {
     strictScore: history.strictScore,
     offers: history.offers,
     open: history.open,
+    overdue: history.overdue,
     firstOfferedAt: history.firstOfferedAt,
     lastOfferedAt: history.lastOfferedAt,
     lastEndAt: history.lastEndAt,
@@ -210,6 +214,7 @@ export function advance(history: History, now: Nanoseconds): void {
     history.strictScore = isQuick(history, head) ? null : scored(history, strictScore, head, true, now);
     history.score = scored(history, history.score, head, isLate, now);
     history.line = tableRemove(history.line, head.place);
+    if (isLate) history.overdue += head.count;
   }
 }
 
@@ -242,7 +247,8 @@ export function recordEnd(history: History, units: Units, count: number, ending:
   const { place, since } = units;
   const { lastDoneAt: doneBefore } = history;
   const hasFailed = ending === 'failed' || ending === 'lost';
-  if (tableGet(history.line, place)) {
+  const isInLine = tableGet(history.line, place) !== undefined;
+  if (isInLine) {
     const left = units.count - count;
     const how = hasFailed && history.terms.isAsync ? 'gone' : ending;
     const ended = { place: left === 0 ? place : `${place} ${left}`, since, count, how, end: now, doneBefore };
@@ -254,6 +260,7 @@ export function recordEnd(history: History, units: Units, count: number, ending:
     else changeScores(history, (score) => withSilence(score, doneBefore, now));
   }
   history.open -= count;
+  if (!isInLine) history.overdue -= count;
   history.lastEndAt = now;
   if (ending === 'done') {
     history.lastDoneAt = now;

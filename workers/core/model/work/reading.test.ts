@@ -1,5 +1,5 @@
 // What an account says after a few steps, each small enough to count by hand.
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { TapeEvent } from '../event.ts';
 import { MILLISECOND, SECOND } from '../time.ts';
 import { AccountDraft, copyAccount, emptyAccount, type AccountRules } from './account.ts';
@@ -58,6 +58,35 @@ test('the trailing window holds the last second, and the whole run holds everyth
   expect(readAfter(steps, 3000)).toMatchObject({
     whole: { offered: 30, done: 29, failed: 1 },
     recent: { offered: 10, done: 10, failed: 0 },
+  });
+});
+
+describe('the recent reliability counts each request once', () => {
+  /** A request every 10 ms, read at 9 s. */
+  const recentOf = (endOf: (number: number) => readonly [endMs: number, how: 'deliver' | 'timeOut']) => {
+    const steps = Array.from({ length: 1000 }, (_, number): Step[] => {
+      const [endMs, how] = endOf(number);
+      return [
+        [10 * number + 1, (work) => work.request(String(number))],
+        [endMs + 1, (work) => work[how](String(number))],
+      ];
+    });
+    const past = steps.flat().filter(([atMs]) => atMs <= 9000);
+    const { recent } = readAfter(
+      past.sort((a, b) => a[0] - b[0]),
+      9000,
+    );
+    return measureWork([recent], { from: 8 * SECOND, to: 9 * SECOND });
+  };
+
+  test('if every other one is overdue and then times out', () => {
+    const recent = recentOf((number) => (number % 2 ? [10 * number + 2000, 'timeOut'] : [10 * number + 5, 'deliver']));
+    expect(recent).toMatchObject({ done: 50, failed: 50, reliability: expect.closeTo(0.5, 1) });
+  });
+
+  test('if a server does only half of what arrives', () => {
+    const recent = recentOf((number) => [20 * number + 5, 'deliver']);
+    expect(recent).toMatchObject({ done: 50, late: 50, reliability: expect.closeTo(0.5, 1) });
   });
 });
 

@@ -17,11 +17,11 @@ import { outcomesSince, type Outcomes, type WorkCounts } from './measure.ts';
 import { causeOf, periodsOf, type RunOutage } from './outages.ts';
 import type { GroupOutage, Span } from './score.ts';
 import type { Period, WorkState } from './state.ts';
-import { noTotals, SLOTS, windowIndex, windowStart, type Tally, type Totals } from './tally.ts';
+import { noTotals, SLOTS, windowIndex, windowStart, type Tally, type TotalsBefore } from './tally.ts';
 
 /**
  * One group of clients or consumers, over the `whole` run and the `recent` period. Of the overdue units, `recent` has
- * those whose deadline passed in it: a backlog of many seconds would outnumber its answers, and become their median.
+ * the increase: a backlog of many seconds would outnumber its answers, and each unit would count again when it ends.
  */
 export type GroupReading = {
   readonly name: string;
@@ -47,10 +47,14 @@ export type AccountReading = {
   readonly unavailable: readonly RunOutage[];
 };
 
+const totalsOf = (tally: Tally | undefined): TotalsBefore | undefined =>
+  tally && { ...tally, overdue: tally.history.overdue };
+
 /** The totals at the start of the sliding window. */
-function totalsBeforeWindow(tally: Tally, time: Nanoseconds, window: Nanoseconds): Totals {
+function totalsBeforeWindow(tally: Tally, time: Nanoseconds, window: Nanoseconds): TotalsBefore | undefined {
   const start = windowStart(time, window);
-  return time < window ? noTotals : (tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? tally);
+  if (time < window) return undefined;
+  return tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? totalsOf(tally);
 }
 
 /** Caps a recent percentile, whose bucket may end above every delay of its period. */
@@ -74,7 +78,9 @@ export function readAccount(
     time,
     recent,
     groups: groups.map(({ group, draft: { tally } }) => {
-      const before = start ? tableGet(start.account.groups, group) : totalsBeforeWindow(tally, time, rules.window);
+      const before = start
+        ? totalsOf(tableGet(start.account.groups, group))
+        : totalsBeforeWindow(tally, time, rules.window);
       const max = longestSince(tally, { from: start?.from ?? recent.from + 1, to: time }, rules.window);
       return readGroup(group, tally, open.get(group)!, { ...recent, before, max });
     }),
@@ -86,7 +92,7 @@ export function readAccount(
   };
 }
 
-type RecentPeriod = Span & { readonly before: Totals | undefined; readonly max: Nanoseconds };
+type RecentPeriod = Span & { readonly before: TotalsBefore | undefined; readonly max: Nanoseconds };
 
 /** Splits an outage's late units into those that still wait (`overdue`) and those that were answered in the end. */
 function splitLateUnits({ firstAt, lastAt, failed, late }: GroupOutage, open: readonly Open[], time: Nanoseconds) {
@@ -101,17 +107,21 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
   const { offered, done, late, failed, delays, history } = tally;
   const { outages, otherwise, overdueAt } = judge(history, units, time);
   const open = units.map((each) => ({ since: each.since, count: each.count, overdueAt: overdueAt(each) }));
-  const withOverdue = (isCounted: (each: Units) => boolean): Outcomes => {
+  const waitsOf = (isCounted: (each: Units) => boolean): Nanoseconds[] => {
     const waits: Nanoseconds[] = [];
     for (const each of units) {
       if (isCounted(each)) for (let unit = 0; unit < each.count; unit++) waits.push(time - each.since);
     }
+    return waits;
+  };
+  const withOverdue = (waits: readonly Nanoseconds[]): Outcomes => {
     const overdue = waits.length;
     return { offered, done, late, failed, delays, waits, overdue, pending: offered - done - failed - overdue };
   };
-  const whole = withOverdue((each) => overdueAt(each) < time);
-  const newlyOverdue = withOverdue((each) => isOverdue(history, each, time) && !isOverdue(history, each, period.from));
-  const recent = outcomesSince(before, { ...newlyOverdue, delays: { ...delays, max: period.max } });
+  const whole = withOverdue(waitsOf((each) => overdueAt(each) < time));
+  const newWaits = waitsOf((each) => isOverdue(history, each, time) && !isOverdue(history, each, period.from));
+  const increase = withOverdue(newWaits.slice(0, Math.max(0, history.overdue - (period.before?.overdue ?? 0))));
+  const recent = outcomesSince(before, { ...increase, delays: { ...delays, max: period.max } });
   // A queue fills long before a unit goes bad, so an intervention is sought as far back as a slow unit's own deadline.
   const lookBack = deadlineOf({ ...history.terms, unloadedMean: history.terms.unloaded });
   const runOutages = outages.map((outage) => {

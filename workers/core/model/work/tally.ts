@@ -29,8 +29,11 @@ export type Totals = {
 
 export const noTotals: Totals = { offered: 0, done: 0, late: 0, failed: 0, delays: noDelays };
 
+/** The totals before a period, and the units that were overdue at the last event before it. */
+export type TotalsBefore = Totals & { readonly overdue: number };
+
 /** `delayMax` is the longest delay since the slot began. */
-type Slot = Totals & { readonly slot: number; readonly delayMax: Nanoseconds };
+type Slot = TotalsBefore & { readonly slot: number; readonly delayMax: Nanoseconds };
 
 export type Tally = Totals & {
   readonly history: Readonly<History>;
@@ -176,13 +179,13 @@ export class TallyDraft {
   }
 
   #beginSlot(): void {
-    const { slots, offered, done, late, failed, delays } = this.tally;
+    const { slots, offered, done, late, failed, delays, history } = this.tally;
     // A slot holds its last instant and not its first: a window with both ends would count periodic work once too often.
     const slot = Math.ceil((this.#now * SLOTS) / this.#window) - 1;
     if (slots.at(-1)?.slot === slot) return;
     this.tally.slots = [
       ...slots.filter((each) => each.slot >= slot - SLOTS),
-      { slot, offered, done, late, failed, delays, delayMax: 0 },
+      { slot, offered, done, late, failed, overdue: history.overdue, delays, delayMax: 0 },
     ];
   }
 
