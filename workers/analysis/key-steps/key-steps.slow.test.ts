@@ -325,7 +325,7 @@ test('a pause is not told with the recomputation that an earlier crash has sched
 
 test('an LSA is old news unless its origin has issued it after the action', async () => {
   const { findOldNews = [] } = await catalog.keySteps({ families: [], protocols: ['link-state'] });
-  const event = { event: 0, node: 'A' };
+  const event = { event: 0, time: 0, node: 'A' };
   const issued = { key: 'link-state.originate', args: { node: 'A', sequence: 4 }, event };
   const fresh = { key: 'link-state.newer', args: { node: 'B', origin: 'A', sequence: 4 }, event };
   const old = { key: 'link-state.newer', args: { node: 'B', origin: 'A', sequence: 3 }, event };

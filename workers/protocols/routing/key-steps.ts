@@ -1,4 +1,5 @@
 import { say, type FamilySteps, type StepNote } from '../../core/model/presentation/key-steps.ts';
+import { SECOND } from '../../core/model/time.ts';
 import { because, completeSteps, inA, inB, labelled, step } from '../shared/scenarios/key-steps.ts';
 import { probeTracer } from './probe/tracer.ts';
 
@@ -49,7 +50,7 @@ const viaNeighbour = [
 
 /**
  * A repair lets old news spread on: in an LSA that its origin has issued earlier or issues anyway, or in a new LSA
- * that still lacks a neighbour. A recomputation is old news too, until a new LSA has changed some route.
+ * that still lacks a neighbour. A recomputation is old news too, until the round in which a new LSA changes a route.
  */
 function findOldLsas<Note extends StepNote>(notes: readonly Note[], isUsual: (note: Note) => boolean): Note[] {
   const lsaOf = ({ args: { node, origin = node, sequence } }: StepNote): string => JSON.stringify([origin, sequence]);
@@ -61,7 +62,9 @@ function findOldLsas<Note extends StepNote>(notes: readonly Note[], isUsual: (no
   const firstIssue = own[0]?.event.event ?? 0;
   const spfs = notes.filter(({ key }) => key.startsWith('link-state.spf'));
   const firstChange = spfs.find(({ args, event }) => 'changed' in args && event.event >= firstIssue);
-  const early = spfs.filter(({ event }) => event.event < (firstChange?.event.event ?? firstIssue));
+  const changedAt = firstChange?.event.time ?? 0;
+  const roundStart = own.findLast(({ event }) => event.time < changedAt)?.event.event ?? firstIssue;
+  const early = spfs.filter(({ event }) => event.event < roundStart || event.time < changedAt - SECOND);
   return [...early, ...numbered.filter((note) => !issued.has(lsaOf(note)) || isOldLoss(note))];
 }
 

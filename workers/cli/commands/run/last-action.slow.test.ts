@@ -450,6 +450,11 @@ test('the steps tell the votes for the leader that the answer names', async () =
   expect(JSON.stringify(keySteps)).toContain('vote for S5');
 });
 
+test('a router that recomputes first is counted, although its routes stay', async () => {
+  const steps = await stepsOf('routing-abilene', ['10.3s cut IPLS-KSCY', '60s crash HSTN', '90s restore IPLS-KSCY']);
+  expect(steps).toContain('10 nodes recompute routes with Dijkstra.');
+});
+
 test('routers recompute after the news has reached them, and the step names all of them', async () => {
   const steps = await stepsOf('routing-ring', ['20s restore R1-R2', '45s cost R5-R1 50']);
   expect(steps.slice(-2)).toEqual([

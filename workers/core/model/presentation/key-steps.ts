@@ -40,7 +40,7 @@ export type AnswerMoment = 'last-step' | 'end';
 export type StepNote = {
   readonly key: string;
   readonly args: NoteArgs;
-  readonly event: Pick<TapeEvent, 'event' | 'node'>;
+  readonly event: Pick<TapeEvent, 'event' | 'time' | 'node'>;
 };
 
 /** What `key-steps.ts` in a family's folder exports. It loads after the first picture. */
