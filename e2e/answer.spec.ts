@@ -70,7 +70,7 @@ test(
     await ask(page, CUT);
     await expect(heading(page)).toHaveText(QUESTION);
     await expect(sentence(page)).toHaveText(REROUTED);
-    await expect(answerCard(page).getByRole('columnheader')).toContainText(['Without change', 'With change']);
+    await expect(answerCard(page).getByRole('columnheader')).toContainText(['Without', 'With']);
     await expect(answerCard(page).getByRole('cell').first()).toHaveText(/\d/);
     await expect(inCard(page, CUT)).toBeHidden();
     await isAccessible(page, '.answercard');
