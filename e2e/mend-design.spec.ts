@@ -85,6 +85,7 @@ test('after a reload, Crash all also hits the instance that an edit adds', async
   await button(page, /^api\b.*Service/i).click();
   await set(page, 'Instances', '3');
   await expect(label(page)).toHaveText('api: Instances 2 → 3', WORK);
+  await expect(page.getByRole('group', { name: 'Earlier actions' })).toHaveText('1. Crash api');
   await pause(page);
   await button(page, 'See both side by side').click();
   await expect(nodeIn(page, 'B', 'api-3')).toBeVisible(WORK);

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { listLastAction } from '../../run/state/last-action.ts';
+import { asChosen, listLastAction } from '../../run/state/last-action.ts';
 import { continuesAction, findBranch } from '../../run/state/branches.ts';
 import { nextMove } from '../../run/state/moves.ts';
 import { useRuns } from '../../run/state/runs.ts';
@@ -42,9 +42,9 @@ export function useHistory(session: Session): { readonly undo: Way; readonly red
       (end, each) => (each.parent === end.branch && continuesAction(each) ? each : end),
       info,
     );
-    const together = edit.kind === 'add' ? listLastAction({ branches, branch: last.branch }) : undefined;
+    const together = edit.kind === 'add' ? listLastAction({ branches, branch: last.branch }).map(asChosen) : [edit.do];
     return {
-      name: text(`app.${kind}.action`, { action: actionText(edit.do, sessionNames(of), together) }),
+      name: text(`app.${kind}.action`, { action: actionText(together[0]!, sessionNames(of), together) }),
       possible: true,
     };
   };

@@ -52,7 +52,7 @@ export function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
   const edit = findBranch(state.branches, state.branch)?.edit;
   // The card is about the last action, also where a later event of the scenario is followed.
   const isOfLastAction = edit?.kind === 'add' && edit.do.kind !== 'request' && edit.at.time <= followed.fault.time;
-  const faults = isOfLastAction ? listLastAction(state) : [followed.action];
+  const faults = isOfLastAction ? listLastAction(state).map((each) => each.do) : [followed.action];
   const repairs = faults
     .flatMap((each) => repairOf(each) ?? [])
     .filter((each) => isNeeded(each, state, followed.fault.time));

@@ -12,7 +12,7 @@ import { actionText } from '../../run/interventions/sentences.ts';
 import { branchWithAncestors, continuesAction, factsOfBranch, findBranch } from '../../run/state/branches.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import { longNames } from '../../run/state/session-names.ts';
-import { listLastAction } from '../../run/state/last-action.ts';
+import { asChosen, listLastAction } from '../../run/state/last-action.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useRunName } from '../settings/RunLabel.tsx';
 import { editLabel } from './edit-label.ts';
@@ -56,7 +56,7 @@ export function describeChange(
     return editLabel(earlier ?? scenario, scenario);
   }
   if (edit.kind !== 'remove') {
-    const actions = edit.kind === 'add' ? listLastAction({ branches, branch }) : [edit.do];
+    const actions = edit.kind === 'add' ? listLastAction({ branches, branch }).map(asChosen) : [edit.do];
     return abridged([...new Set(actions.map((action) => actionText(action, longNames(session), actions)))]).join(' · ');
   }
   const removed = findBranch(branches, parent ?? 0)?.interventions.find(({ id }) => id === edit.id);

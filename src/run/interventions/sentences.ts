@@ -144,9 +144,10 @@ function findCommonEnd(ids: NoteArgs[string] | undefined, scenario: Scenario | u
 /** The nodes that are crashed or restarted together. A long list keeps its ends. */
 export function listTargets(action: Action, together: readonly Action[]): NoteArgs {
   if (action.kind !== 'crash' && action.kind !== 'restart') return {};
-  const nodes = together.flatMap((each) =>
+  const hit = together.flatMap((each) =>
     each.kind === action.kind && kindOf(each) === kindOf(action) ? each.node : [],
   );
+  const nodes = [...new Set(hit)];
   return { node: nodes.length > 5 ? [nodes[0]!, '…', nodes.at(-1)!] : nodes };
 }
 
