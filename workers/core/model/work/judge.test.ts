@@ -174,9 +174,32 @@ describe('an outage', () => {
     expect(judged(units, 1500, {}, [1000, 1300]).spans).toEqual([[1005, 1105]]);
   });
 
-  test('does not begin at the few failures of an earlier fault', () => {
-    const units = steady(300, (number) => burst(2, FAILS)(number) || (number >= 112 && FAILS));
-    expect(judged(units, 3000, {}, [1000, 1120]).outages).toMatchObject([{ from: 1125 * MILLISECOND, failed: 188 }]);
+  test('stays ended while a single slow unit is under way', () => {
+    const units = steady(150, (number) => burst(10, FAILS)(number) || (number === 118 && HANGS));
+    expect(judged(units, 1500).spans).toEqual([[1005, 1105]]);
+  });
+
+  describe('after a few failures of an earlier fault', () => {
+    /** A unit every 200 ms. */
+    const sparse = (isFailing: (number: number) => boolean) =>
+      steady(100, (number) => ({ at: 200 * number, ...(isFailing(number) && FAILS) }));
+
+    test('begins with the later fault', () => {
+      const units = sparse((number) => number === 10 || number === 11 || number >= 25);
+      const { outages } = judged(units, 19_900, {}, [2000, 5000]);
+      expect(outages).toMatchObject([{ from: 5005 * MILLISECOND, failed: 75 }]);
+    });
+
+    test('begins with the first one, if each fault is too short for an outage', () => {
+      const crashes = [0, 3000, 6000, 9000, 12_000, 15_000, 18_000];
+      const { outages } = judged(
+        sparse((number) => number % 15 < 4),
+        19_900,
+        {},
+        crashes,
+      );
+      expect(outages).toMatchObject([{ from: 5 * MILLISECOND, to: null, failed: 28 }]);
+    });
   });
 
   test('is one with the next until 125 good units lie between', () => {

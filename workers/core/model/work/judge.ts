@@ -5,7 +5,7 @@
  */
 import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, tableValues, type Table } from '../../util/table.ts';
 import { SECOND, type Nanoseconds } from '../time.ts';
-import type { Fault } from './outages.ts';
+import { hasFaultBetween, type Fault } from './outages.ts';
 import { isGrowing } from './queue.ts';
 import {
   closed,
@@ -16,8 +16,9 @@ import {
   recounted,
   withBad,
   withGood,
-  withOvertaken,
   withSilence,
+  withStuck,
+  type BadUnits,
   type GroupOutage,
   type Score,
 } from './score.ts';
@@ -131,6 +132,8 @@ export function isClearUntil({ score, strictScore, line }: History, time: Nanose
   return score.points === 0 && strictScore === null && (tableFirst(line)?.value.since ?? Infinity) > time;
 }
 
+const countUnits = (all: readonly Units[]): number => all.reduce((sum, { count }) => sum + count, 0);
+
 const hasEnded = (units: Units | Ended): units is Ended => 'how' in units;
 
 function isQuick(history: History, units: Units | Ended): boolean {
@@ -149,10 +152,22 @@ function scoreAtStop({ score, lastDoneAt, lastOverdueEndAt, lastEndAt }: History
   return closedAtStop(withSilence(score, lastDoneAt, lastEndAt), lastEndAt, lastOverdueEndAt);
 }
 
-/** Closes an outage or stretch that is over if a fault lies between its end and new harm at `from`. */
+/** Closes an outage that is over if a fault lies between its end and new harm at `from`: that is another outage. */
 function closeIfNewFault({ faults }: History, score: Score, from: Nanoseconds): Score {
-  const end = score.outage?.to ?? score.stretch?.until ?? Infinity;
+  const end = score.outage?.to ?? Infinity;
   return isOver(score) && faults.some(({ time }) => end <= time && time <= from) ? closed(score, end) : score;
+}
+
+/** Adds bad units. After a deadline of good work and a new fault, the stray ones before do not date their outage. */
+function scoredAsBad(history: History, score: Score, units: BadUnits): Score {
+  const { stretch, outage } = score;
+  const followsStrays =
+    stretch !== null &&
+    outage === null &&
+    stretch.all > stretch.bad &&
+    units.from - stretch.until > deadlineOf(history.terms) &&
+    hasFaultBetween(history.faults, stretch.until, units.from);
+  return withBad(closeIfNewFault(history, score, units.from), units, followsStrays);
 }
 
 /** Of the faults that units have met, the one at which all work stopped, or else the first. */
@@ -177,14 +192,7 @@ function scored(history: History, score: Score, units: Units | Ended, isLate: bo
   if (!hasEnded(units)) {
     const due = findDue(history, units, now);
     const hasHung = isOverdue(history, units, now) && (history.lastDoneAt ?? 0) <= at;
-    return withBad(closeIfNewFault(history, score, due), {
-      at,
-      from: due,
-      waitedUntil: now,
-      count,
-      how: 'late',
-      hasHung,
-    });
+    return scoredAsBad(history, score, { at, from: due, waitedUntil: now, count, how: 'late', hasHung });
   }
   const { how, end, doneBefore } = units;
   if (how === 'gone') return score;
@@ -193,8 +201,7 @@ function scored(history: History, score: Score, units: Units | Ended, isLate: bo
     return withGood(withSilence(score, doneBefore, end), { end, heldFor, count });
   }
   const from = how === 'lost' ? end : findDue(history, units, end);
-  const before = closeIfNewFault(history, score, from);
-  const next = withBad(before, {
+  const next = scoredAsBad(history, score, {
     at,
     from,
     waitedUntil: end,
@@ -291,10 +298,9 @@ export type Verdict = {
 function isLateInAdvance(history: History, open: readonly Units[], now: Nanoseconds): boolean {
   const { terms, offers } = history;
   const waiting = open.filter((units) => ageOf(history, units, now) > terms.unloaded);
-  const backlog = waiting.reduce((sum, { count }) => sum + count, 0);
   return (
     terms.overdueAfter === null &&
-    isGrowing(backlog, offers) &&
+    isGrowing(countUnits(waiting), offers) &&
     waiting.some((units) => ageOf(history, units, now) > DEADLINE_MIN)
   );
 }
@@ -309,20 +315,15 @@ function scoreSoFar(history: History, isStrict: boolean, now: Nanoseconds): Scor
   let hasUndecided = false;
   for (const [index, units] of line.entries()) {
     const isOpen = !hasEnded(units);
-    const isSlow = isOpen ? ageOf(history, units, now) > history.terms.unloaded : index > lastQuick;
-    const isLate = isStrict && isSlow;
+    const isLate = isStrict && (isOpen ? ageOf(history, units, now) > history.terms.unloaded : index > lastQuick);
     // A unit that has overtaken an undecided one does not prove a recovery.
     const provesNothing = hasUndecided && score.outage !== null && !isLate && !isOpen && units.how === 'done';
-    if (!isOpen || isLate) {
-      if (!provesNothing) score = scored(history, score, units, isLate, now);
-      continue;
-    }
-    hasUndecided = true;
-    if (isSlow && index < lastQuick) {
-      score = withOvertaken(closeIfNewFault(history, score, findDue(history, units, now)), units.count);
-    }
+    if (isOpen && !isLate) hasUndecided = true;
+    else if (!provesNothing) score = scored(history, score, units, isLate, now);
   }
-  return score;
+  const overtaken = line.slice(0, lastQuick + 1);
+  const stuck = overtaken.filter((units) => !hasEnded(units) && ageOf(history, units, now) > history.terms.unloaded);
+  return withStuck(closeIfNewFault(history, score, now), countUnits(stuck), countUnits(overtaken));
 }
 
 /**

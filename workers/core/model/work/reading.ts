@@ -120,8 +120,12 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
   };
   const whole = withOverdue(waitsOf((each) => overdueAt(each) < time));
   const newWaits = waitsOf((each) => isOverdue(history, each, time) && !isOverdue(history, each, period.from));
-  const increase = withOverdue(newWaits.slice(0, Math.max(0, history.overdue - (period.before?.overdue ?? 0))));
-  const recent = outcomesSince(before, { ...increase, delays: { ...delays, max: period.max } });
+  const increase = Math.max(0, history.overdue - (period.before?.overdue ?? 0));
+  // The newly overdue units have waited about equally long, so any of them can stand for the increase.
+  const recent = outcomesSince(before, {
+    ...withOverdue(newWaits.slice(0, increase)),
+    delays: { ...delays, max: period.max },
+  });
   // A queue fills long before a unit goes bad, so an intervention is sought as far back as a slow unit's own deadline.
   const lookBack = deadlineOf({ ...history.terms, unloadedMean: history.terms.unloaded });
   const runOutages = outages.map((outage) => {

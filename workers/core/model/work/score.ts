@@ -28,8 +28,6 @@ type Stretch = {
   /** The bad units by outcome so far. A late one may still be pending. */
   readonly failed: number;
   readonly late: number;
-  /** The good units since the last bad one. */
-  readonly goodSince: number;
 };
 
 /** `to` is null while the outage lasts. `hasStopped`: it has ended only because the work has. */
@@ -43,12 +41,21 @@ export type Score = {
   /** The units since the score was last 0, and their longest silence. */
   readonly stretch: Stretch | null;
   readonly silence: Span;
+  /** The bad units in a row at the stretch's end, if they may be an outage of their own. */
+  readonly series: Stretch | null;
   /** The stretch up to the last unit that filled the score. */
   readonly outage: Outage | null;
   readonly past: readonly GroupOutage[];
 };
 
-export const noScore: Score = { points: 0, stretch: null, silence: { from: 0, to: 0 }, outage: null, past: [] };
+export const noScore: Score = {
+  points: 0,
+  stretch: null,
+  silence: { from: 0, to: 0 },
+  series: null,
+  outage: null,
+  past: [],
+};
 
 /** `from`: when the units went wrong. `hasHung`: no unit at all was completed during their whole deadline. */
 export type BadUnits = {
@@ -64,8 +71,8 @@ export type BadUnits = {
 /** `heldFor`: their delay minus the unloaded time. */
 type GoodUnits = { readonly end: Nanoseconds; readonly heldFor: Nanoseconds; readonly count: number };
 
-export function withBad(score: Score, { at, from, waitedUntil, count, how, hasHung }: BadUnits): Score {
-  const before = score.stretch ?? {
+function addBad(stretch: Stretch | null, { at, from, waitedUntil, count, how }: BadUnits): Stretch {
+  const before = stretch ?? {
     from,
     until: from,
     firstAt: at,
@@ -76,7 +83,7 @@ export function withBad(score: Score, { at, from, waitedUntil, count, how, hasHu
     failed: 0,
     late: 0,
   };
-  const stretch = {
+  return {
     from: Math.min(before.from, from),
     until: Math.max(before.until, from),
     firstAt: Math.min(before.firstAt, at),
@@ -86,11 +93,18 @@ export function withBad(score: Score, { at, from, waitedUntil, count, how, hasHu
     bad: before.bad + count,
     failed: before.failed + (how === 'failed' ? count : 0),
     late: before.late + (how === 'late' ? count : 0),
-    goodSince: 0,
   };
+}
+
+/** @param beginsSeries if ALARM bad units follow in a row from these on, their outage leaves out the earlier ones */
+export function withBad(score: Score, units: BadUnits, beginsSeries: boolean): Score {
+  const series = beginsSeries || score.series ? addBad(score.series, units) : null;
+  const isAlone = series !== null && series.bad >= ALARM;
+  const stretch = isAlone ? series : addBad(score.stretch, units);
   // A hang fills the score at once, because closed-loop clients never have ALARM units pending.
-  const points = hasHung ? FULL : Math.min(FULL, score.points + BAD * count);
-  return { ...score, points, stretch, outage: points === FULL ? extended(stretch, { to: null }) : score.outage };
+  const points = units.hasHung ? FULL : Math.min(FULL, score.points + BAD * units.count);
+  const outage = points === FULL ? extended(stretch, { to: null }) : score.outage;
+  return { ...score, points, stretch, series: isAlone ? null : series, outage };
 }
 
 /**
@@ -109,14 +123,16 @@ export function withGood(score: Score, units: GoodUnits): Score {
   return {
     ...score,
     points: points - count,
-    stretch: { ...stretch, all: stretch.all + count, goodSince: stretch.goodSince + count },
+    stretch: { ...stretch, all: stretch.all + count },
+    series: null,
     outage: outage && !isOver(score) ? { ...outage, to: endOf(outage, units) } : outage,
   };
 }
 
-/** Slow units that quick ones have overtaken may yet go bad. They begin no outage, but leave its end unproven. */
-export function withOvertaken(score: Score, count: number): Score {
-  return score.outage ? { ...score, points: Math.min(FULL, score.points + BAD * count) } : score;
+/** An outage's end was luck if, of `all` later units, enough for another have been overtaken and are still `stuck`. */
+export function withStuck(score: Score, stuck: number, all: number): Score {
+  const wouldFill = BAD * stuck - (all - stuck) >= FULL;
+  return score.outage && wouldFill ? { ...score, points: FULL } : score;
 }
 
 /** Records that no unit was completed between two times. */
@@ -161,12 +177,11 @@ export function recounted(score: Score, at: Nanoseconds, failed: number, late: n
 }
 
 /**
- * Whether the outage, or else the stretch, is over: so many good units have followed that, at its failure rate, they
- * would have included ALARM bad ones.
+ * Whether the outage is over: so many good units have followed that, at the outage's failure rate, they would have
+ * included ALARM bad ones.
  */
-export function isOver({ points, stretch, outage }: Score): boolean {
-  if (outage) return (FULL - points) * outage.bad >= ALARM * outage.all;
-  return stretch !== null && stretch.goodSince * stretch.bad >= ALARM * (stretch.all - stretch.goodSince);
+export function isOver({ points, outage }: Score): boolean {
+  return outage !== null && (FULL - points) * outage.bad >= ALARM * outage.all;
 }
 
 export function outagesOf(score: Score, lastDoneAt: Nanoseconds | null, now: Nanoseconds): readonly GroupOutage[] {
