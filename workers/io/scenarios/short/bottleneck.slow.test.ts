@@ -151,6 +151,21 @@ describe('an overloaded part is named with the instance that it lacks', () => {
     expect(causeOf(event)).toMatchObject({ name: 'api', missing });
   });
 
+  test('but not one that it loses after the overload has begun', () => {
+    const cause = causeOf('configure: users, set: { rate: 300/s } }, { at: 19s, crash: api-1');
+    expect([cause?.name, cause?.missing]).toEqual(['api', undefined]);
+  });
+
+  test('but not a database’s idle replica', () => {
+    const { cause } = runYaml(`
+      parts:
+        users: { is: clients, rate: [{ at: 0s, rate: 10/s }, { at: 10s, rate: 200/s }], timeout: 1s, calls: db }
+        db: { is: database, count: 3, connections: 2, work: 25ms }
+      events: [{ at: 1s, crash: db-3 }]
+      until: 10s`);
+    expect([cause?.name, cause?.missing]).toEqual(['db', undefined]);
+  });
+
   test('but not once that is back', () => {
     const cause = causeOf('crash: api-1, for: 17s');
     expect([cause?.name, cause?.missing]).toEqual(['api', undefined]);

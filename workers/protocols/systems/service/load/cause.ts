@@ -12,10 +12,12 @@ import { grouped, maxBy } from '../../../../core/util/list.ts';
 import { chargeBacklog } from './backlog.ts';
 import { FAILURE_WEIGHT, isQueue, OUTAGE_SHARE, type Charge } from './charges.ts';
 import type { Locator, RequestSite } from './locate.ts';
-import { countWaiting, findConsumerGroup, type Part, type Period } from './parts.ts';
+import { countWaiting, findConsumerGroup, workingInstances, type Part, type Period } from './parts.ts';
 
 /** An instance or link with at least this fraction of its part's charges is named instead of the part. */
 const STANDS_OUT = 0.75;
+
+const OF_OVERLOAD: readonly Charge['reason'][] = ['waiting', 'refusing', 'slow'];
 
 const sum = (charges: readonly Charge[], of: (charge: Charge) => number = weigh): number =>
   charges.reduce((total, each) => total + of(each), 0);
@@ -102,11 +104,17 @@ function nameWay({ place, standsOut, failed }: Ranked, locator: Locator): Bottle
   return { name: part, kind: 'part', failed, reason: isCut ? 'cut-off' : 'unreachable' };
 }
 
-/** The stopped instance, or the cut link to one, whose share of the work the rest of an overloaded part has to do. */
-function findMissing({ reason, via }: Charge, part: Part, { query }: Period, locator: Locator): Bottleneck['missing'] {
-  const { worldView } = locator;
-  const isQueueing = reason === 'slow' && countWaiting(part, worldView, () => query.report) > 0;
-  if (reason !== 'waiting' && reason !== 'refusing' && !isQueueing) return undefined;
+/**
+ * The stopped instance, or the cut link to one, whose share of the requests queues up at the rest of a service. A
+ * database's replicas and spare consumers may have had no share, and a fault during the outage has not caused it.
+ */
+function findMissing({ reason, via }: Charge, part: Part, period: Period, locator: Locator): Bottleneck['missing'] {
+  const { report, faults, worldView, time } = period.query;
+  const outage = report.outages.at(-1);
+  const since = outage?.to === null ? outage.from : period.first.time;
+  const sharesRequests = !part.config.consumes && workingInstances(worldView, part.nodes)[0]?.role === 'service';
+  const isOverloaded = OF_OVERLOAD.includes(reason) && countWaiting(part, worldView, () => report) > 0;
+  if (!sharesRequests || !isOverloaded || hasFaultBetween(faults, since, time)) return undefined;
   const wanted = part.nodes.filter((node) => !locator.isOnStandby(node));
   const [stopped] = wanted.flatMap((node) => locator.stopped(node) ?? []);
   if (stopped) return { name: stopped.node, reason: stopped.reason === 'down' ? 'down' : 'paused' };

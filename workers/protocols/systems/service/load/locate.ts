@@ -101,7 +101,7 @@ export class Locator {
 
   /**
    * A replicated store as a whole, or the stopped server or cut link at which the client's oldest request waits.
-   * @param turn chooses among the servers if all have crashed, so that many requests are spread evenly over them
+   * @param turn chooses among several cut links or crashed servers, so that many requests are spread evenly over them
    */
   atStore(client: NodeId, servers: readonly NodeId[], reason: RequestSite['reason'], turn: number): RequestSite {
     const running = servers.filter((node) => this.worldView.isUp(node));
@@ -113,9 +113,9 @@ export class Locator {
       readonly pending?: readonly { readonly server: NodeId }[];
     };
     const asked = pending[0]?.server ?? leaders[0]!;
-    const cutTo = (server: NodeId) => this.cutLinks(server).find(({ caller }) => caller === client);
-    // A client that is cut off from the leader also waits at the followers, for its next try.
-    const cut = cutTo(leaders.every(cutTo) ? leaders[0]! : asked);
+    const cuts = running.flatMap((node) => this.cutLinks(node)).filter(({ caller }) => caller === client);
+    const cutTo = (server: NodeId) => cuts.find(({ node }) => node === server);
+    const cut = leaders.every(cutTo) ? cuts[turn % cuts.length] : cutTo(asked);
     return this.stopped(asked) ?? cut ?? this.place(servers[0]!, reason);
   }
 
