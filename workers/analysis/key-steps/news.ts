@@ -80,14 +80,14 @@ function listSingleNotes(happenings: readonly Worded[]): ReadonlyMap<string, Wor
 }
 
 /** The first note whose sentence the other run has at the same time with other values, and that counterpart. */
-function findFirstDifference(run: HappeningsRead, other: HappeningsRead): readonly [Worded, Worded] | undefined {
+function findFirstDifference(run: HappeningsRead, other: HappeningsRead) {
   const momentOf = ({ event, topic }: Worded): string => `${event.time} ${topic}`;
   const usual = grouped(other.happenings, momentOf);
   for (const each of run.happenings) {
     if (each.source !== 'note' || queueOf(each)) continue;
     const likes = usual.get(momentOf(each));
     const differs = (like: Worded): boolean => valuesIn(like, each.slots.same) !== valuesIn(each, each.slots.same);
-    if (likes?.every(differs)) return [each, likes[0]!];
+    if (likes?.every(differs)) return { note: each, counterpart: likes[0]! };
   }
   return undefined;
 }
@@ -98,12 +98,12 @@ function findFirstDifference(run: HappeningsRead, other: HappeningsRead): readon
  */
 export function counterpartIn(other: HappeningsRead | undefined, run: HappeningsRead) {
   const isSetting = run.happenings.find(({ source }) => source === 'action')?.key === 'action.configure';
-  const [changed, unchanged] = (isSetting && other && findFirstDifference(run, other)) || [];
+  const difference = isSetting && other ? findFirstDifference(run, other) : undefined;
   const notes = listSingleNotes(run.happenings);
   const usualNotes = listSingleNotes(other?.happenings ?? []);
   const start = run.happenings[0]?.event.time ?? 0;
   return (happening: Worded): Worded | undefined => {
-    if (happening === changed) return unchanged;
+    if (happening === difference?.note) return difference.counterpart;
     const usual = notes.get(happening.topic) && usualNotes.get(happening.topic);
     if (!usual) return undefined;
     const waits = [happening, usual].map(({ event }) => event.time - start);

@@ -64,6 +64,7 @@ function findOldLsas<Note extends StepNote>(notes: readonly Note[], isUsual: (no
   const firstChange = spfs.find(({ args, event }) => 'changed' in args && event.event >= firstIssue);
   const changedAt = firstChange?.event.time ?? 0;
   const roundStart = own.findLast(({ event }) => event.time < changedAt)?.event.event ?? firstIssue;
+  // A step spans a second at most, and has to include the change.
   const early = spfs.filter(({ event }) => event.event < roundStart || event.time < changedAt - SECOND);
   return [...early, ...numbered.filter((note) => !issued.has(lsaOf(note)) || isOldLoss(note))];
 }
