@@ -91,7 +91,7 @@ test('an entry behind the end of the new leader’s log is said to be deleted fo
 test('a request that fails after retries says how many there were', async () => {
   const { follow } = await open('system-retry-amplification');
   const followed = (await follow({ example: 'failed', from: 0, to: 6 * SECOND }))!;
-  expect(answerOf(followed)).toMatch(/It was retried \d\d times in all\.$/);
+  expect(answerOf(followed)).toMatch(/Its retry count is \d\d\.$/);
   expect(stepsOf(followed)).toContain('api retries its call to db.');
 });
 

@@ -70,7 +70,7 @@ export const facts = {
     en: 'Before that, it waited {time} until {node} could send it.',
     zh: '在此之前，它等了 {time}，{node} 才能发出它。',
   },
-  retries: { en: 'It was retried {count} {count:time|times} in all.', zh: '它一共重试了 {count} 次。' },
+  retries: { en: 'Its retry count is {count}.', zh: '它一共重试了 {count} 次。' },
   first: { en: 'At first:', zh: '起初：' },
   start: { en: 'When it was sent:', zh: '它发出时：' },
   down: { en: '{node} {node:is|are} down.', zh: '{node} 已宕机。' },
