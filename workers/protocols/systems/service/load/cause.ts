@@ -108,7 +108,10 @@ function nameWay({ place, standsOut, failed }: Ranked, locator: Locator): Bottle
  * The stopped instance, or the cut link to one, whose share of the requests queues up at the rest of a service. A
  * database's replicas and spare consumers may have had no share, and a fault during the outage has not caused it.
  */
-function findMissing({ reason, via }: Charge, part: Part, period: Period, locator: Locator): Bottleneck['missing'] {
+function findMissing(place: Charge, parts: readonly Part[], period: Period, locator: Locator): Bottleneck['missing'] {
+  const { reason, via } = place;
+  const part = parts.find(({ name }) => name === place.part);
+  if (!part || place.caller !== null) return undefined;
   const { report, faults, worldView, time } = period.query;
   const outage = report.outages.at(-1);
   const since = outage?.to === null ? outage.from : period.first.time;
@@ -122,8 +125,7 @@ function findMissing({ reason, via }: Charge, part: Part, period: Period, locato
   return cut && { name: findLink(cut, locator)!.id, reason: 'unreachable' };
 }
 
-function nameHoldUp(ranked: Ranked, parts: readonly Part[], period: Period, locator: Locator): Bottleneck {
-  const { last, query } = period;
+function nameHoldUp(ranked: Ranked, parts: readonly Part[], { last, query }: Period, locator: Locator): Bottleneck {
   const { place, standsOut, failed } = ranked;
   const { part, node, caller, reason } = place;
   const found =
@@ -135,9 +137,7 @@ function nameHoldUp(ranked: Ranked, parts: readonly Part[], period: Period, loca
   // Calls from the time without a leader wait for their retries beyond its end.
   const awaitsRetries = reason === 'slow' && leaderlessUntil + CALM > last.time;
   if (reason === 'leaderless' || awaitsRetries) return { ...found, reason: 'was-leaderless' };
-  const own = parts.find(({ name }) => name === part);
-  const nodes = own?.nodes ?? [];
-  const missing = own && caller === null ? findMissing(place, own, period, locator) : undefined;
+  const nodes = parts.find(({ name }) => name === part)?.nodes ?? [];
   const isStopped = (instance: NodeId): boolean => locator.stopped(instance)?.reason === reason;
   const isPartlyStopped = isStopped(node) && nodes.some((other) => !isStopped(other) && !locator.isOnStandby(other));
   const hasStopped = reason === 'down' || reason === 'paused';
@@ -149,7 +149,6 @@ function nameHoldUp(ranked: Ranked, parts: readonly Part[], period: Period, loca
     ...found,
     reason: hasRecovered ? `was-${reason}` : found.reason,
     ...(isOneOfSeveral && reason !== 'none-ready' && { instance: node }),
-    ...(missing && { missing }),
   };
 }
 
@@ -191,7 +190,10 @@ export function listHoldUps(parts: readonly Part[], period: Period, locator: Loc
     ...listNotable([...ofRequests, ...ofBacklogs]),
     ...listNotable(charges.filter((charge) => !isAwaited(charge))),
   ];
-  return withOriginFirst(notable, period).map((ranked) => nameHoldUp(ranked, parts, period, locator));
+  return withOriginFirst(notable, period).map((ranked) => {
+    const missing = findMissing(ranked.place, parts, period, locator);
+    return { ...nameHoldUp(ranked, parts, period, locator), ...(missing && { missing }) };
+  });
 }
 
 /**
