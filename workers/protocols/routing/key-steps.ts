@@ -55,7 +55,12 @@ const viaNeighbour = [
 function findOldLsas<Note extends StepNote>(notes: readonly Note[], isUsual: (note: Note) => boolean): Note[] {
   const lsaOf = ({ args: { node, origin = node, sequence } }: StepNote): string => JSON.stringify([origin, sequence]);
   const numbered = notes.filter(({ key, args }) => key.startsWith('link-state.') && 'sequence' in args);
-  const own = numbered.filter((note) => !('origin' in note.args) && !isUsual(note));
+  const usualLosses = notes.flatMap((note) =>
+    note.key === 'link-state.dead' && isUsual(note) ? note.event.event : [],
+  );
+  const own = numbered.filter(
+    (note) => !('origin' in note.args) && !usualLosses.includes(note.event.event) && !isUsual(note),
+  );
   const issued = new Set(own.map(lsaOf));
   const losers = own.flatMap(({ key, args }) => (key === 'link-state.originate-lost' ? [args['node']] : []));
   const isOldLoss = ({ key, args }: StepNote) => key === 'link-state.learn-lost' && !losers.includes(args['origin']);

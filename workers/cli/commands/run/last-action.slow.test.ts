@@ -455,6 +455,12 @@ test('a router that recomputes first is counted, although its routes stay', asyn
   expect(steps).toContain('10 nodes recompute routes with Dijkstra.');
 });
 
+test('a repair is not told with the neighbour that a router loses to an earlier pause', async () => {
+  const steps = await stepsOf('routing-nsfnet', ['12s cut TX-GA', '14s pause PA', '20s restore TX-GA']);
+  expect(steps).toContain('Atlanta and Houston announce a working link.');
+  expect(steps.join()).not.toContain('lost a neighbour');
+});
+
 test('routers recompute after the news has reached them, and the step names all of them', async () => {
   const steps = await stepsOf('routing-ring', ['20s restore R1-R2', '45s cost R5-R1 50']);
   expect(steps.slice(-2)).toEqual([
