@@ -70,6 +70,23 @@ test('the example of a second crash does not blame the first for its wait for a 
   expect(JSON.stringify(cause)).not.toContain('S5');
 });
 
+test('the example of the longest wait is a request with that wait, also if it ends with a timeout', async () => {
+  const { scenario } = readShort(
+    `parts:
+  users: { is: clients, rate: 60/s, calls: lb, timeout: 2s }
+  lb: { is: balancer, calls: api }
+  api: { is: service, count: 3, work: 10ms, calls: [db, pay] }
+  pay: { is: service, count: 2 }
+  db: { is: database, connections: 10, work: 20ms }
+until: 30s`,
+    registry,
+  );
+  const own = actions([3 * SECOND, { kind: 'crash', node: 'pay-2' }], [9 * SECOND, { kind: 'pause', node: 'api-2' }]);
+  const { sentences, cause } = await answerLast(own, scenario);
+  expect(sentences.map(({ key }) => key)).toContain('answer.work.longest');
+  expect(JSON.stringify(cause)).toContain('frozen api-2');
+});
+
 test('a restarted sender is not blamed for the losses at a cut that hits all senders', async () => {
   const sensors = (await catalog.scenario('broker-sensors'))!;
   const own = actions([2 * SECOND, { kind: 'crash', node: 's2' }], [4 * SECOND, { kind: 'restart', node: 's2' }]);

@@ -67,25 +67,30 @@ function listOfGroup(fates: Fates, { harmed, until }: RunDifference): Fate[] {
 
 const listFailed = (fates: readonly Fate[]): Fate[] => fates.filter(({ how }) => how === 'failed');
 
+/** The units that fail or wait because of the change, as the answer says. */
+function findVictims(before: readonly Fate[], now: readonly Fate[], { harm, from, sentences }: RunDifference): Fate[] {
+  // A unit that is on time when the run ends is only under way, and has no fate to tell.
+  const judged = now.filter(({ how, isLate }) => how !== 'waiting' || isLate);
+  // A unit that began before the change, and is not done in time without it either, would tell of an earlier fault.
+  const earlier = before.filter(({ since, how, isLate }) => since < from && (how !== 'done' || isLate));
+  // Such a unit may have another name in each run, but has the same start.
+  const harmedAnyway = new Set(earlier.map(({ since }) => since));
+  const own = judged.filter(({ since }) => !harmedAnyway.has(since));
+  const tellsLongest = sentences.some(({ key }) => key === 'answer.work.longest');
+  if (tellsLongest) return own.sort((a, b) => delayOf(b) - delayOf(a)).slice(0, EXAMPLES_MAX);
+  const alike = own.filter(({ how }) => (how === 'failed') === (harm === 'fails'));
+  // Beside units that miss their deadline, one that is only slower may be so by chance.
+  const late = alike.filter(({ isLate }) => isLate);
+  const units = findHarmed(before, harm === 'waits' ? late : alike, from);
+  return units.length > 0 ? units : findHarmed(before, alike, from);
+}
+
 /** Units with the fate that the answer tells of, and their part in that answer. */
 function findExamples([usual, changed]: readonly [Fates, Fates], answer: RunDifference) {
   const { harm, from, until } = answer;
   const before = listOfGroup(usual, answer);
   const now = listOfGroup(changed, answer);
-  if (harm === 'fails' || harm === 'waits') {
-    // A unit that is on time when the run ends is only under way, and has no fate to tell.
-    const judged = now.filter(({ how, isLate }) => how !== 'waiting' || isLate);
-    // A unit that began before the change, and is not done in time without it either, would tell of an earlier fault.
-    const earlier = before.filter(({ since, how, isLate }) => since < from && (how !== 'done' || isLate));
-    // Such a unit may have another name in each run, but has the same start.
-    const harmedAnyway = new Set(earlier.map(({ since }) => since));
-    const own = judged.filter(({ since }) => !harmedAnyway.has(since));
-    const alike = own.filter(({ how }) => (how === 'failed') === (harm === 'fails'));
-    // Beside units that miss their deadline, one that is only slower may be so by chance.
-    const late = alike.filter(({ isLate }) => isLate);
-    const units = findHarmed(before, harm === 'waits' ? late : alike, from);
-    return { units: units.length > 0 ? units : findHarmed(before, alike, from), role: 'harmed' } as const;
-  }
+  if (harm === 'fails' || harm === 'waits') return { units: findVictims(before, now, answer), role: 'harmed' } as const;
   // A unit from before the last repair does not show what still goes wrong.
   const repairs = changed.kernel.setup.interventions.filter((each) => isRepair(each.do) && each.at.time <= until);
   const units = harm ? findRemaining(now, Math.max(from, repairs.at(-1)?.at.time ?? 0), answer) : [];
