@@ -39,7 +39,7 @@ export function markParts(
         const fault = translate(`design.fault.${open.fault}`);
         return { severity: 3, figure: isOne ? translate('design.one-instance', { fault }) : fault };
       }
-      if (part === path[0]) return { severity: 2, figure: sentences.figure(open) };
+      if (part === path[0]) return { severity: 2, figure: sentences.figure(open, part) };
       return path.includes(part) ? { severity: 1 } : { ...worst, figure: '' };
     },
     ofCall({ from, to }, links) {

@@ -199,3 +199,17 @@ test('users who wait longer and so send less are not said to fail', () => {
   );
   expect(sentences.figure(spot('ads'))).toMatch(/^2\d% fewer sent$/);
 });
+
+test('the card of clients has their own share, and not that of one endpoint', () => {
+  const { spot, sentences } = search(
+    `parts:
+  readers: { is: clients, rate: 40/s, calls: { front/find: 75%, front/lend: 25% }, timeout: 1s }
+  staff: { is: clients, rate: 4/s, calls: front/lend }
+  front: { is: service, endpoints: { find: [{ work: 5ms }], lend: [ledger] } }
+  ledger: { is: database }`,
+    'crash',
+  );
+  const crash = spot('ledger');
+  expect(sentences.figure(crash)).toBe('100% fail');
+  expect(sentences.figure(crash, crash.cause!.path[0])).toMatch(/^2\d% fail$/);
+});

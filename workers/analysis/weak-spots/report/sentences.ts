@@ -173,13 +173,17 @@ export class Sentences {
     return parts.join(this.#text('spots.effect.separator')) || this.#withoutHarm(spot);
   }
 
-  /** The figure that labels a node or a link; empty if there is none. */
-  figure(spot: Spot): string {
+  /**
+   * The figure that labels a node or a link; empty if there is none.
+   * @param harmed the clients or consumers whose card it labels
+   */
+  figure(spot: Spot, harmed?: string): string {
     const { failedShare, addedDelayMs } = spot;
     const { unit, forMs } = this.#baseline;
     if (unit === 'time' && failedShare > 0) return formatTime(failedShare * forMs);
     if (addedDelayMs > 0 && failedShare < 0.01) return `p99 +${formatTime(addedDelayMs)}`;
-    const told = listTold(spot).find((finding) => costOf(finding) > 0);
+    const own = spot.findings.find(({ group }) => group.name === harmed);
+    const told = (own ? [own] : listTold(spot)).find((finding) => costOf(finding) > 0);
     const fate = told ? nameCost(told) : 'failed';
     const share = formatShare(told ? costOf(told) : failedShare);
     return failedShare > 0 ? this.#text(`spots.figure.${fate}`, { share }) : '';
