@@ -128,3 +128,12 @@ test('a primary that waits for its dead replica is not called slow', () => {
   db: { is: database, count: 2, replication: semi-synchronous, failover: false, connections: 50 }`;
   expect(search(parts, 'crash', 'db-2').spot.reason).toContain('Writes at db-1 wait for a replica');
 });
+
+test('a short timeout at a cut link is the reason, and not a queue that is there anyway', () => {
+  const parts = `
+  readers: { is: clients, rate: 30/s, calls: front }
+  front: { is: service, count: 2, steps: [index, { call: covers, optional: true, timeout: 100ms }] }
+  index: { is: service, workers: 1, work: 15ms }
+  covers: { is: service, work: 5ms }`;
+  expect(search(parts, 'cut', 'front-1-covers').spot.reason).toBe('Calls from front wait up to 100 ms for covers.');
+});
