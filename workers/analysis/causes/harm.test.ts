@@ -70,21 +70,24 @@ test('the example of a second crash does not blame the first for its wait for a 
   expect(JSON.stringify(cause)).not.toContain('S5');
 });
 
-test('the example of the longest wait is a request with that wait, also if it ends with a timeout', async () => {
+test.each([
+  ['ends with a timeout', '60/s', '2s', { kind: 'pause', node: 'api-2' }, 'frozen api-2'],
+  ['is the only one', '2/s', '10s', { kind: 'cut', link: 'lb-api-2', position: 0.5 }, 'lb–api-2 is cut'],
+] as const)('the example of the longest wait has that wait, also if it %s', async (_, rate, timeout, fault, reason) => {
   const { scenario } = readShort(
     `parts:
-  users: { is: clients, rate: 60/s, calls: lb, timeout: 2s }
+  users: { is: clients, rate: ${rate}, calls: lb, timeout: ${timeout} }
   lb: { is: balancer, calls: api }
   api: { is: service, count: 3, work: 10ms, calls: [db, pay] }
   pay: { is: service, count: 2 }
   db: { is: database, connections: 10, work: 20ms }
-until: 30s`,
+until: 20s`,
     registry,
   );
-  const own = actions([3 * SECOND, { kind: 'crash', node: 'pay-2' }], [9 * SECOND, { kind: 'pause', node: 'api-2' }]);
+  const own = actions([3 * SECOND, { kind: 'crash', node: 'pay-2' }], [9 * SECOND, fault]);
   const { sentences, cause } = await answerLast(own, scenario);
   expect(sentences.map(({ key }) => key)).toContain('answer.work.longest');
-  expect(JSON.stringify(cause)).toContain('frozen api-2');
+  expect(JSON.stringify(cause)).toContain(reason);
 });
 
 test('a restarted sender is not blamed for the losses at a cut that hits all senders', async () => {

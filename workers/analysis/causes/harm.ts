@@ -69,6 +69,8 @@ const listFailed = (fates: readonly Fate[]): Fate[] => fates.filter(({ how }) =>
 
 /** The units that fail or wait because of the change, as the answer says. */
 function findVictims(before: readonly Fate[], now: readonly Fate[], { harm, from, sentences }: RunDifference): Fate[] {
+  const tellsLongest = sentences.some(({ key }) => key === 'answer.work.longest');
+  if (tellsLongest) return now.toSorted((a, b) => delayOf(b) - delayOf(a)).slice(0, 1);
   // A unit that is on time when the run ends is only under way, and has no fate to tell.
   const judged = now.filter(({ how, isLate }) => how !== 'waiting' || isLate);
   // A unit that began before the change, and is not done in time without it either, would tell of an earlier fault.
@@ -76,8 +78,6 @@ function findVictims(before: readonly Fate[], now: readonly Fate[], { harm, from
   // Such a unit may have another name in each run, but has the same start.
   const harmedAnyway = new Set(earlier.map(({ since }) => since));
   const own = judged.filter(({ since }) => !harmedAnyway.has(since));
-  const tellsLongest = sentences.some(({ key }) => key === 'answer.work.longest');
-  if (tellsLongest) return own.sort((a, b) => delayOf(b) - delayOf(a)).slice(0, EXAMPLES_MAX);
   const alike = own.filter(({ how }) => (how === 'failed') === (harm === 'fails'));
   // Beside units that miss their deadline, one that is only slower may be so by chance.
   const late = alike.filter(({ isLate }) => isLate);

@@ -175,14 +175,14 @@ export class Sentences {
 
   /**
    * The figure that labels a node or a link; empty if there is none.
-   * @param harmed the clients or consumers whose card it labels
+   * @param part the clients or consumers whose card it labels
    */
-  figure(spot: Spot, harmed?: string): string {
+  figure(spot: Spot, part?: string): string {
     const { failedShare, addedDelayMs } = spot;
     const { unit, forMs } = this.#baseline;
     if (unit === 'time' && failedShare > 0) return formatTime(failedShare * forMs);
     if (addedDelayMs > 0 && failedShare < 0.01) return `p99 +${formatTime(addedDelayMs)}`;
-    const own = spot.findings.find(({ group }) => group.name === harmed);
+    const own = spot.findings.find(({ group }) => group.name === part);
     const told = (own ? [own] : listTold(spot)).find((finding) => costOf(finding) > 0);
     const fate = told ? nameCost(told) : 'failed';
     const share = formatShare(told ? costOf(told) : failedShare);

@@ -53,6 +53,16 @@ function findTrigger(place: RequestSite, scene: Scene) {
   return isQueue(place) && (fault === 'errors' || !parts.includes(place.part)) && findFailedCalls(scene);
 }
 
+/** The waits at the failed link that are too short to count as unusual, as behind a short timeout. */
+function listShortWaits({ failure, stretch, worldView }: Scene): Charge[] {
+  const ends = worldView.links.find(({ id }) => id === failure.target)?.ends;
+  return chargesInPeriod(stretch).flatMap((charge): Charge[] => {
+    const { node, caller, reason } = charge;
+    const isAtLink = caller !== null && ends?.includes(caller) && ends.includes(node);
+    return isAtLink && reason === 'usual' ? [{ ...charge, reason: 'slow', via: [caller] }] : [];
+  });
+}
+
 /** Where the harmed group's work is held up most. A charge is the waiting time and the failures counted at a site. */
 function findPlace(scene: Scene): (RequestSite & Partial<Charge>) | undefined {
   const { stretch, parts } = scene;
@@ -67,7 +77,7 @@ function findPlace(scene: Scene): (RequestSite & Partial<Charge>) | undefined {
   );
   const backlog = origins.flatMap(({ name }) => stretch.last.backlogs.get(name) ?? []);
   return (
-    rankPlaces(charges)[0]?.place ??
+    rankPlaces([...charges, ...listShortWaits(scene)])[0]?.place ??
     backlog.find(({ node }) => node === scene.failure.target) ??
     findFailedCalls(scene) ??
     backlog[0]

@@ -201,8 +201,7 @@ export class Locator {
     if (begun) return this.#ofBegun(to, begun);
     if (this.#mayBeQueued(from, to, sent)) return this.behindQueue(to, 'waiting', request);
     // The answer may have arrived, and lie unread at a frozen caller.
-    const obstacle = this.stopped(from) ?? this.cutLinks(to).find(({ caller }) => caller === from);
-    return obstacle ?? this.place(to, this.#slowOrUsual(from, this.time - at), from);
+    return this.stopped(from) ?? this.place(to, this.#slowOrUsual(from, this.time - at), from);
   }
 
   /** Whether a request may wait at `to`. The queue is searched only for one sent long before its head arrived. */
