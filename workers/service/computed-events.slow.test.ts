@@ -3,6 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { Kernel } from '../core/kernel/kernel.ts';
 import { catalog } from '../protocols/registry.ts';
 import type { OpenRequest, RunInfo } from './contract.ts';
+import { Jobs, Urgency } from './jobs.ts';
 import { createSimulator } from './simulator.ts';
 
 const CHUNK = 1024;
@@ -20,14 +21,22 @@ function startCounting() {
   return { simulator, open, count: () => step.mock.calls.length };
 }
 
+/** While the code of key steps and answers loads, less urgent jobs would compute ahead for an unknown time. */
+function holdWhileCodeLoads(): void {
+  const loading = new Set<number>([Urgency.keySteps, Urgency.comparison]);
+  const queue = Jobs.prototype.run;
+  const spy = vi.spyOn(Jobs.prototype, 'run').mockImplementation(function (this: Jobs, urgency, work) {
+    loading.delete(urgency);
+    const isHeld = () => urgency > Urgency.keySteps && loading.size > 0;
+    return queue.call(this, urgency, { next: () => (isHeld() ? { value: undefined } : work.next()) });
+  });
+  onTestFinished(() => spy.mockRestore());
+}
+
 test('broker-rebalance lists its steps within 20,000 events, and answers within 1.5 times its runs', async () => {
   const { simulator, open, count } = startCounting();
-  // While code loads, the worker would compute ahead for an unknown time.
-  const early = await open({ scenario: 'broker-retained' });
-  await simulator.keySteps(early.run, 0);
-  await simulator.answer(early.run, 0, { kind: 'beside', run: early.run, branch: 0 });
+  holdWhileCodeLoads();
   const { opening, horizon } = (await catalog.scenario('broker-rebalance'))!;
-  await simulator.close(early.run);
   const start = count();
   const a = await open({ scenario: 'broker-rebalance' });
   const b = await open({ scenario: 'broker-rebalance', set: opening.beside! });
