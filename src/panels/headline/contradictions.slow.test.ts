@@ -21,7 +21,8 @@ function isContradictory(strip: ReturnType<typeof readStrip>, seconds: number): 
   const rate = numberIn(strip.throughput);
   const percent = numberIn(strip.reliability);
   const [, missed, all, more = '0'] =
-    /([\d,]+) of ([\d,]+) (?:newly )?(?:failed|overdue)(?:, ([\d,]+) newly overdue)?/.exec(state) ?? [];
+    /([\d,]+) of ([\d,]+) (?:newly )?(?:failed|overdue|delayed)(?:, ([\d,]+) newly (?:overdue|delayed))?/.exec(state) ??
+    [];
   const isInOutage = /^outage (since|ongoing)/.test(detail);
   const edge = numberIn(/^outage \w+ (.*) s/.exec(detail)?.[1]);
   return [

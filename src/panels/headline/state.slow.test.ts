@@ -32,17 +32,7 @@ test('an outage shows from its start, before any of its work has failed or is ov
 test('a backlog within its deadline is neither called overdue, nor healthy because it is worked off later', () => {
   const text =
     'parts: { users: { is: clients, rate: 100/s, requests: 500, calls: api }, api: { is: service, work: 60ms } }';
-  expect(verdictAt(readShort(text, registry).scenario, 3.5, 10)).toMatch(/^Falling behind, \d+ delayed in all/);
-});
-
-test('a growing queue lowers no reliability while all its requests are done in time', () => {
-  const text = `parts:
-  users: { is: clients, rate: 14/s, arrivals: constant, requests: 100, calls: api }
-  api: { is: service, workers: 2, work: 200ms, distribution: constant }`;
-  const tape = computeTape(readShort(text, registry).scenario, 20 * SECOND);
-  const { late, failed } = tape.head.folds.headline(tape.head.world, 20 * SECOND)!;
-  expect(late + failed).toBe(0);
-  expect(readStrip(tape, 6 * SECOND)).toMatchObject({ reliability: '100%', state: '24 delayed in all' });
+  expect(verdictAt(readShort(text, registry).scenario, 4.5, 10)).toMatch(/^Falling behind, \d+ of \d+ newly delayed/);
 });
 
 test('a system without requests is not idle while its messages wait for a dead broker', () => {

@@ -43,9 +43,13 @@ export function wordFor<Fate extends string>(fate: Fate, now: HeadlineReading) {
 /** `look` chooses the icon and the colour. `counts` stand beside the word, or in its place. */
 type StateWords = { readonly look: WorkState; readonly word?: string; readonly counts?: string };
 
-/** The state that the counts of requests or messages show. Null if the period has none, or no sign of trouble. */
-function describeWork(now: HeadlineReading, isInOutage: boolean, text: Translate): StateWords | null {
-  const work = now.recent;
+/** The state that a period's counts of requests or messages show. Null if there are none, or no sign of trouble. */
+function describeWork(
+  work: MeasuredWork,
+  isInOutage: boolean,
+  now: HeadlineReading,
+  text: Translate,
+): StateWords | null {
   const { done, failed, overdue, pending } = work;
   const named = (look: WorkState) => ({ look, word: text(`headline.state.${look}`) });
   const late = work.late + overdue;
@@ -56,18 +60,18 @@ function describeWork(now: HeadlineReading, isInOutage: boolean, text: Translate
     // Failed and overdue work comes first: it lowers reliability, whereas late work counts as done.
     const [next] = (['overdue', 'late'] as const).filter((fate) => work[fate] > 0);
     const worst = failed > 0 ? 'failed' : next!;
-    const share = text(`headline.bad.${worst}`, {
+    const share = text(`headline.bad.${wordFor(worst, now)}`, {
       count: formatCount(work[worst]),
       all: formatCount(total),
     });
-    const secondCount = failed > 0 && next ? [text(`headline.new.${next}`, { count: formatCount(work[next]) })] : [];
+    const secondCount =
+      failed > 0 && next ? [text(`headline.new.${wordFor(next, now)}`, { count: formatCount(work[next]) })] : [];
     const counts = [share, ...secondCount].join(text('stage.separator'));
     if (!isInOutage) return { look: 'falling-behind', counts };
     const look = failed >= late ? 'failing' : 'falling-behind';
     // Two counts leave no room for their summary.
     return secondCount.length > 0 ? { look, counts } : { ...named(look), counts };
   }
-  if (isInOutage && now.overdue > 0) return { ...named('falling-behind'), counts: countOverdue(now, text) };
   if (done > 0) return null;
   return {
     look: isInOutage ? 'falling-behind' : 'idle',
@@ -83,8 +87,8 @@ export function hasOutage(report: WorkReport, group: string): boolean {
 function describeOutage(report: WorkReport, text: Translate): StateWords & { word: string } {
   if (report.lacking) return { look: 'falling-behind', word: text(`headline.${report.lacking}.word`) };
   const affected = report.groups.filter(({ name }) => hasOutage(report, name));
-  for (const { name: group, ...own } of affected) {
-    const look = describeWork({ ...report.headline, ...own }, true, text)?.look ?? 'idle';
+  for (const { name: group, recent } of affected) {
+    const look = describeWork(recent, true, report.headline, text)?.look ?? 'idle';
     if (look !== 'idle' && look !== 'healthy') return { look, word: text(`headline.group.${look}`, { group }) };
   }
   const { name: group = '', recent } = { ...report.headline, ...(report.groups.length > 1 && affected[0]) };
@@ -153,7 +157,7 @@ export function describeState(
 ): StateWords & { detail: string } {
   const isInOutage = report.outages.at(-1)?.to === null;
   const isCountedWorkInOutage = report.ownPeriods.some((period) => covers(period, report.headline.time));
-  const counted = describeWork(report.headline, isCountedWorkInOutage, text);
+  const counted = describeWork(report.headline.recent, isCountedWorkInOutage, report.headline, text);
   const uncounted = isInOutage ? describeOutage(report, text) : null;
   const state: StateWords = counted ?? uncounted ?? describeCalm(report.headline, text);
   // The start of another group's outage would seem to date the counts above it.

@@ -17,7 +17,7 @@ import { outcomesSince, type Outcomes, type WorkCounts } from './measure.ts';
 import { causeOf, periodsOf, type RunOutage } from './outages.ts';
 import type { GroupOutage, Span } from './score.ts';
 import type { Period, WorkState } from './state.ts';
-import { noTotals, SLOTS, windowIndex, windowStart, type Tally, type TotalsBefore } from './tally.ts';
+import { noTotals, SLOTS, windowIndex, windowStart, type Tally, type Totals, type TotalsBefore } from './tally.ts';
 
 /**
  * One group of clients or consumers, over the `whole` run and the `recent` period. Of the overdue units, `recent` has
@@ -102,6 +102,15 @@ function splitLateUnits({ firstAt, lastAt, failed, late }: GroupOutage, open: re
   return { failed, late: late - overdue, overdue };
 }
 
+/** How many more units are overdue than at a period's start. */
+function countIncrease(tally: Tally, overdue: number, before: TotalsBefore = { ...noTotals, overdue: 0 }): number {
+  const countOpen = ({ offered, done, failed }: Totals): number => offered - done - failed;
+  const pastDeadline = tally.history.overdue;
+  // Nothing counts the units that were overdue before their deadline, but they increase as their queue grows.
+  const inAdvance = Math.min(overdue - pastDeadline, countOpen(tally) - countOpen(before));
+  return Math.max(0, pastDeadline - before.overdue, inAdvance);
+}
+
 function readGroup(name: string, tally: Tally, units: readonly Units[], period: RecentPeriod): GroupReading {
   const { before = noTotals, to: time } = period;
   const { offered, done, late, failed, delays, history } = tally;
@@ -119,11 +128,9 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
     return { offered, done, late, failed, delays, waits, overdue, pending: offered - done - failed - overdue };
   };
   const whole = withOverdue(waitsOf((each) => overdueAt(each) < time));
-  const newWaits = waitsOf((each) => isOverdue(history, each, time) && !isOverdue(history, each, period.from));
-  const increase = Math.max(0, history.overdue - (period.before?.overdue ?? 0));
-  // The newly overdue units have waited about equally long, so any of them can stand for the increase.
+  const newWaits = waitsOf((each) => overdueAt(each) < time && !isOverdue(history, each, period.from));
   const recent = outcomesSince(before, {
-    ...withOverdue(newWaits.slice(0, increase)),
+    ...withOverdue(newWaits.sort((a, b) => b - a).slice(0, countIncrease(tally, whole.overdue, period.before))),
     delays: { ...delays, max: period.max },
   });
   // A queue fills long before a unit goes bad, so an intervention is sought as far back as a slow unit's own deadline.
