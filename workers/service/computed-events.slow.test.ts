@@ -24,7 +24,7 @@ function startCounting() {
 /** While the code of key steps and answers loads, less urgent jobs would compute ahead for an unknown time. */
 function holdWhileCodeLoads(): void {
   const loading = new Set<number>([Urgency.keySteps, Urgency.comparison]);
-  const queue = Jobs.prototype.run;
+  const queue = Reflect.get(Jobs.prototype, 'run');
   const spy = vi.spyOn(Jobs.prototype, 'run').mockImplementation(function (this: Jobs, urgency, work) {
     loading.delete(urgency);
     const isHeld = () => urgency > Urgency.keySteps && loading.size > 0;
