@@ -8,7 +8,8 @@ import { createSimulator } from './simulator.ts';
 
 const CHUNK = 1024;
 
-function startCounting() {
+/** Counts only one scenario's events: the simulators of earlier files may still compute in this thread. */
+function startCounting(id: string) {
   const simulator = createSimulator(catalog);
   const step = vi.spyOn(Kernel.prototype, 'step');
   onTestFinished(() => step.mockRestore());
@@ -18,7 +19,8 @@ function startCounting() {
     onTestFinished(() => simulator.close(opened.value.run));
     return opened.value;
   }
-  return { simulator, open, count: () => step.mock.calls.length };
+  const count = () => (step.mock.contexts as Kernel[]).filter(({ setup }) => setup.scenario.id === id).length;
+  return { simulator, open, count };
 }
 
 /** While the code of key steps and answers loads, less urgent jobs would compute ahead for an unknown time. */
@@ -34,7 +36,7 @@ function holdWhileCodeLoads(): void {
 }
 
 test('broker-rebalance lists its steps within 20,000 events, and answers within 1.5 times its runs', async () => {
-  const { simulator, open, count } = startCounting();
+  const { simulator, open, count } = startCounting('broker-rebalance');
   holdWhileCodeLoads();
   const { opening, horizon } = (await catalog.scenario('broker-rebalance'))!;
   const start = count();
