@@ -68,7 +68,7 @@ function listOfGroup(fates: Fates, { harmed, until }: RunDifference): Fate[] {
 const listFailed = (fates: readonly Fate[]): Fate[] => fates.filter(({ how }) => how === 'failed');
 
 /** The units that fail or wait because of the change, as the answer says. */
-function findVictims(before: readonly Fate[], now: readonly Fate[], { harm, from, sentences }: RunDifference): Fate[] {
+function findAffected(before: readonly Fate[], now: readonly Fate[], { harm, from, sentences }: RunDifference): Fate[] {
   const tellsLongest = sentences.some(({ key }) => key === 'answer.work.longest');
   if (tellsLongest) return now.toSorted((a, b) => delayOf(b) - delayOf(a)).slice(0, 1);
   // A unit that is on time when the run ends is only under way, and has no fate to tell.
@@ -90,7 +90,9 @@ function findExamples([usual, changed]: readonly [Fates, Fates], answer: RunDiff
   const { harm, from, until } = answer;
   const before = listOfGroup(usual, answer);
   const now = listOfGroup(changed, answer);
-  if (harm === 'fails' || harm === 'waits') return { units: findVictims(before, now, answer), role: 'harmed' } as const;
+  if (harm === 'fails' || harm === 'waits') {
+    return { units: findAffected(before, now, answer), role: 'harmed' } as const;
+  }
   // A unit from before the last repair does not show what still goes wrong.
   const repairs = changed.kernel.setup.interventions.filter((each) => isRepair(each.do) && each.at.time <= until);
   const units = harm ? findRemaining(now, Math.max(from, repairs.at(-1)?.at.time ?? 0), answer) : [];
