@@ -48,7 +48,10 @@ export function SpotRow({ others = [], ...props }: Props & { readonly others?: r
         onPointerLeave={point(null)}
       >
         <i data-severity={severityOf(spot)} />
-        <b>{sentences.failure(spot)}</b> <b>{sentences.figure(spot)}</b>
+        <b>{sentences.failure(spot)}</b>{' '}
+        <b>
+          {sentences.figure(spot)} <small>{sentences.group(spot)}</small>
+        </b>
         <Icon name={isExpanded ? 'up' : 'down'} /> <span>{cause?.text[language] ?? sentences.effect(spot)}</span>
       </button>
       {isExpanded ? <SpotDetails {...props} /> : null}

@@ -2,6 +2,7 @@
 import { findWorstAt, severityOf, sortOut } from '../../../workers/analysis/weak-spots/report/ranking.ts';
 import { rowOf } from '../../../workers/analysis/weak-spots/report/rows.ts';
 import type { Language, Sentences } from '../../../workers/analysis/weak-spots/report/sentences.ts';
+import { findCost } from '../../../workers/analysis/weak-spots/report/shares.ts';
 import type { Spot } from '../../../workers/service/contract.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { isOnPath, type Mark, type Marks } from '../../stage/editor/system/marks.ts';
@@ -39,7 +40,7 @@ export function markParts(
         const fault = translate(`design.fault.${open.fault}`);
         return { severity: 3, figure: isOne ? translate('design.one-instance', { fault }) : fault };
       }
-      if (part === path[0]) return { severity: 2, figure: sentences.figure(open, part) };
+      if (part === path[0] || findCost(open, part)) return { severity: 2, figure: sentences.figure(open, part) };
       return path.includes(part) ? { severity: 1 } : { ...worst, figure: '' };
     },
     ofCall({ from, to }, links) {

@@ -210,6 +210,6 @@ test('the card of clients has their own share, and not that of one endpoint', ()
     'crash',
   );
   const crash = spot('ledger');
-  expect(sentences.figure(crash)).toBe('100% fail');
+  expect([sentences.figure(crash), sentences.group(crash)]).toEqual(['100% fail', 'front/lend']);
   expect(sentences.figure(crash, crash.cause!.path[0])).toMatch(/^2\d% fail$/);
 });

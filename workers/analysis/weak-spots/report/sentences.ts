@@ -8,7 +8,7 @@ import { countBad, FEW_UNITS, isSameGroup, isUnserved } from '../../runs/effect/
 import { countHarmed, formatTime, nameHarm, nameUnit, nameWork } from '../../runs/effect/words.ts';
 import { sortOut } from './ranking.ts';
 import { listRows } from './rows.ts';
-import { costOf, countFailed, findMostHarmed, listTold, missingOf, riseOf } from './shares.ts';
+import { costOf, countFailed, findCost, findMostHarmed, listTold, missingOf, riseOf } from './shares.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
 import { formatShare } from '../../../core/util/share.ts';
@@ -182,11 +182,16 @@ export class Sentences {
     const { unit, forMs } = this.#baseline;
     if (unit === 'time' && failedShare > 0) return formatTime(failedShare * forMs);
     if (addedDelayMs > 0 && failedShare < 0.01) return `p99 +${formatTime(addedDelayMs)}`;
-    const own = spot.findings.find(({ group }) => group.name === part);
-    const told = (own ? [own] : listTold(spot)).find((finding) => costOf(finding) > 0);
+    const told = findCost(spot, part) ?? findCost(spot);
     const fate = told ? nameCost(told) : 'failed';
     const share = formatShare(told ? costOf(told) : failedShare);
     return failedShare > 0 ? this.#text(`spots.figure.${fate}`, { share }) : '';
+  }
+
+  /** The group that a spot's `figure` is of; empty if the run has no other. */
+  group(spot: Spot): string {
+    const name = findCost(spot)?.group.name ?? '';
+    return spot.findings.some(({ group }) => group.name !== name) ? name : '';
   }
 
   /** `92% → 0%`, with the lost work and the recovery where those change. */

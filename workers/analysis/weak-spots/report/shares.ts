@@ -46,6 +46,12 @@ export function listTold({ findings }: Pick<Spot, 'findings'>): Finding[] {
   return harmful.filter((finding, at) => at === 0 || finding === ofClients);
 }
 
+/** The finding on what a failure costs the group of this name, or by default the first told group that it costs. */
+export function findCost(spot: Spot, name?: string): Finding | undefined {
+  const findings = name === undefined ? listTold(spot) : spot.findings.filter(({ group }) => group.name === name);
+  return findings.find((finding) => costOf(finding) > 0);
+}
+
 /** Of the told findings, the one with the most bad units. */
 export const findMostHarmed = (findings: readonly Finding[]): Finding | undefined =>
   maxBy(listTold({ findings }), (finding) => countBad(finding.with));
