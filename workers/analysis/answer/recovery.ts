@@ -2,8 +2,8 @@
 import type { Finding } from '../../core/contract/effect.ts';
 import type { WorkReport } from '../../core/model/headline.ts';
 import type { AnswerSentence } from '../../core/model/presentation/answer.ts';
-import { onClock, type Nanoseconds } from '../../core/model/time.ts';
-import { mergeOutages } from '../../core/model/work/outages.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import { mergeOutages, sumOutagesOnClock } from '../../core/model/work/outages.ts';
 import { countBad, isUnserved } from '../runs/effect/effect.ts';
 import { formatDelay } from '../runs/effect/words.ts';
 import { CALM, findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
@@ -60,6 +60,6 @@ export function tellRecovery(runs: TwoRuns, findings: readonly Finding[], told: 
   // The length of an outage that an earlier fault has begun is not this change's doing.
   const hadBegun = usualReport.outages.some((usual) => usual.from < from && (usual.to ?? until) >= outages[0]!.from);
   if (hadBegun) return [{ key: 'answer.outage.ends-at', args: { time: formatDelay(at) } }];
-  const length = outages.reduce((sum, outage) => sum + onClock(outage.to!) - onClock(outage.from), 0);
+  const length = sumOutagesOnClock(outages, 0, until);
   return [{ key: 'answer.outage.ends', args: { count: outages.length, time: formatDelay(length) } }];
 }

@@ -14,7 +14,7 @@ import type { Fact } from '../../core/model/presentation/lesson.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { Agreement } from '../../core/model/work/account.ts';
 import { measureWork, outcomesSince, type Outcomes } from '../../core/model/work/measure.ts';
-import { sumOutages } from '../../core/model/work/outages.ts';
+import { sumOutagesOnClock } from '../../core/model/work/outages.ts';
 import { isObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { readFigures, type Figures } from '../figures.ts';
@@ -159,7 +159,7 @@ export class RunWatch {
     const { value = null } = headline.agreement ?? {};
     return {
       outcome: value === null ? null : this.nameOf(value),
-      outageMs: sumOutages(outages, this.#from, until) / MILLISECOND,
+      outageMs: sumOutagesOnClock(outages, this.#from, until) / MILLISECOND,
       failedChecks: listFailedChecks(this.kernel).length,
       allowedLosses: this.kernel.world.losses.length,
     };

@@ -1,5 +1,5 @@
 /** The outages of a run: those of its groups, and the times in which a protocol was unavailable, merged. */
-import type { Nanoseconds } from '../time.ts';
+import { onClock, type Nanoseconds } from '../time.ts';
 import type { GroupOutage } from './score.ts';
 import type { Period } from './state.ts';
 
@@ -76,6 +76,12 @@ export function joinOutages(parts: readonly (RunOutage & { readonly layer?: stri
 export function sumOutages(outages: readonly RunOutage[], from: Nanoseconds, to: Nanoseconds): Nanoseconds {
   const lengths = outages.map((outage) => Math.min(to, outage.to ?? to) - Math.max(from, outage.from));
   return lengths.reduce((sum, length) => sum + Math.max(0, length), 0);
+}
+
+/** The same for a reader, who sees the outages' starts and ends as the clock shows them. */
+export function sumOutagesOnClock(outages: readonly RunOutage[], from: Nanoseconds, to: Nanoseconds): Nanoseconds {
+  const shown = outages.map((outage) => ({ ...outage, from: onClock(outage.from), to: onClock(outage.to ?? to) }));
+  return sumOutages(shown, onClock(from), to);
 }
 
 /** Merges outages that overlap. */
