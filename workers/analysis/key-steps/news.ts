@@ -2,6 +2,7 @@
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { grouped } from '../../core/util/list.ts';
+import { isNotable } from '../runs/effect/effect.ts';
 import type { HappeningsRead } from './reading.ts';
 import { valuesIn, type Worded } from './wording.ts';
 
@@ -93,8 +94,8 @@ function findFirstDifference(run: HappeningsRead, other: HappeningsRead) {
 }
 
 /**
- * For what happens once in each run: its counterpart, if a second apart or twice as long after the action. A setting
- * may change only routine, such as a policy's choices, so the first note that it changes has a counterpart too.
+ * For what happens once in each run: its counterpart, if the wait for it changes notably, and by a second or twofold.
+ * A setting may change only routine, such as a policy's choices, so the first note that it changes has one too.
  */
 export function counterpartIn(other: HappeningsRead | undefined, run: HappeningsRead) {
   const isSetting = run.happenings.find(({ source }) => source === 'action')?.key === 'action.configure';
@@ -106,7 +107,8 @@ export function counterpartIn(other: HappeningsRead | undefined, run: Happenings
     if (happening === difference?.note) return difference.counterpart;
     const usual = notes.get(happening.topic) && usualNotes.get(happening.topic);
     if (!usual) return undefined;
-    const waits = [happening, usual].map(({ event }) => event.time - start);
-    return areFarApart(happening, usual) || Math.max(...waits) > 2 * Math.min(...waits) ? usual : undefined;
+    const waits = [happening.event.time - start, usual.event.time - start] as const;
+    const isMoved = areFarApart(happening, usual) || Math.max(...waits) > 2 * Math.min(...waits);
+    return isMoved && isNotable(...waits) ? usual : undefined;
   };
 }

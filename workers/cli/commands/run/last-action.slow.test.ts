@@ -73,6 +73,17 @@ test.each(['2s', '2.1s', '2.2s', '2.3s'])('an outage from %s is as long in the a
   expect(await answerTo(design, [`${at} crash db-1`])).toContain(`lasts ${milliseconds!.padEnd(3, '0')} ms.`);
 });
 
+test('a written answer gives an outage the length that run prints', async () => {
+  const [, milliseconds] = /\(0\.(\d+) s\)/.exec((await say(['run', 'paxos-beside-raft'])).out)!;
+  expect((await say(['try', 'paxos-beside-raft'])).out).toContain(`${milliseconds!.padEnd(3, '0')} ms with Raft`);
+});
+
+test('a rebalance that an earlier crash has begun is no step of a pause that hardly moves it', async () => {
+  const steps = await stepsOf('broker-partitions', ['3s crash c1', '4s pause b2']);
+  expect(steps).toContain('b3 is now the leader of orders-1.');
+  expect(steps.join()).not.toContain('rebalance');
+});
+
 test('the example for an endpoint is one of its own requests', async () => {
   const text = `
 parts:
