@@ -4,7 +4,7 @@ import type { AxisKind } from '../../timeline/axis.ts';
 import { clipped, lineOf } from '../model/arrows.ts';
 import type { SpacetimeColours } from './colours.ts';
 import type { ArrowKind, LineStyle } from '../model/kinds.ts';
-import type { Pen } from './pen.ts';
+import { strokeSegments, type Pen, type Segment } from './pen.ts';
 import type { Arrow } from '../model/piece.ts';
 import type { Crack } from '../model/cluster-history.ts';
 
@@ -26,7 +26,7 @@ const MARGIN = 60;
 type Point = readonly [number, number];
 type Batch = {
   readonly kind: ArrowKind;
-  readonly segments: (readonly [Point, Point])[];
+  readonly segments: Segment[];
   readonly heads: { readonly tip: Point; readonly angle: number; readonly size: number }[];
 };
 
@@ -41,7 +41,7 @@ export type ArrowOptions = {
 export function paintArrows(pen: Pen, arrows: readonly Arrow[], options: ArrowOptions): void {
   const { plan } = pen;
   const batches = new Map<ArrowKind, Batch>();
-  const held: (readonly [Point, Point])[] = [];
+  const held: Segment[] = [];
   const losses: Point[] = [];
   const [low, high] = [plan.along.start - MARGIN, plan.edge + MARGIN];
   for (const arrow of arrows) {
@@ -61,7 +61,7 @@ export function paintArrows(pen: Pen, arrows: readonly Arrow[], options: ArrowOp
     }
   }
   for (const batch of batches.values()) paintBatch(pen, batch, options);
-  paintHeld(pen, held, options.colours);
+  strokeSegments(pen, held, { colour: options.colours.cut, width: 1.75 });
   paintCrosses(pen, losses, options.colours);
 }
 
@@ -75,26 +75,14 @@ function headOf(tip: Point, from: Point): Batch['heads'][number] {
   return { tip, angle: Math.atan2(across, along), size: Math.min(1, Math.hypot(along, across) / 10) };
 }
 
-function paintBatch(
-  { context }: Pen,
-  { kind, segments, heads }: Batch,
-  { colours, heavy = false }: ArrowOptions,
-): void {
+function paintBatch(pen: Pen, { kind, segments, heads }: Batch, { colours, heavy = false }: ArrowOptions): void {
+  const { context } = pen;
   const colour = colours[kind.glyph.hue];
   const reply = kind.line === 'reply';
   const before = context.globalAlpha;
   context.globalAlpha = before * (heavy ? 1 : reply ? REPLY_ALPHA : kind.small ? SMALL_ALPHA : 1);
-  context.strokeStyle = colour;
-  context.lineWidth = heavy ? 2.4 : reply ? 1 : 1.35;
   context.lineCap = 'butt';
-  context.setLineDash([...dashes[kind.line]]);
-  context.beginPath();
-  for (const [a, b] of segments) {
-    context.moveTo(a[0], a[1]);
-    context.lineTo(b[0], b[1]);
-  }
-  context.stroke();
-  context.setLineDash([]);
+  strokeSegments(pen, segments, { colour, width: heavy ? 2.4 : reply ? 1 : 1.35, dash: dashes[kind.line] });
   context.globalAlpha = before;
   context.beginPath();
   for (const head of heads) traceHead(context, head, reply || kind.glyph.hollow === true);
@@ -121,18 +109,6 @@ function traceHead(
   context.lineTo(b[0], b[1]);
   context.lineTo(c[0], c[1]);
   context.closePath();
-}
-
-function paintHeld({ context }: Pen, segments: readonly (readonly [Point, Point])[], colours: SpacetimeColours): void {
-  if (segments.length === 0) return;
-  context.strokeStyle = colours.cut;
-  context.lineWidth = 1.75;
-  context.beginPath();
-  for (const [a, b] of segments) {
-    context.moveTo(a[0], a[1]);
-    context.lineTo(b[0], b[1]);
-  }
-  context.stroke();
 }
 
 /** Draws a cross at each place where a packet was lost. */

@@ -1,19 +1,14 @@
 /** The diagram's background: the axis and the cracks. */
 import type { AxisKind } from '../../timeline/axis.ts';
 import type { SpacetimeColours } from './colours.ts';
-import { crackShape, type Corner } from './crack-shape.ts';
-import { turn, type Pen } from './pen.ts';
+import { crackShape } from './crack-shape.ts';
+import { trace, turn, type Pen } from './pen.ts';
 import { gapPlace, toPlace } from '../model/plan.ts';
 import type { Crack } from '../model/cluster-history.ts';
 import { ticksOf } from '../model/ticks.ts';
 
 /** The minimum distance between ticks (px). */
 export const TICKS_APART = 96;
-
-function trace(context: CanvasRenderingContext2D, corners: readonly Corner[]): void {
-  context.beginPath();
-  corners.forEach(([along, across], at) => (at === 0 ? context.moveTo(along, across) : context.lineTo(along, across)));
-}
 
 /** Paints the axis and the cracks on an empty canvas. */
 export function paintGround(pen: Pen, kind: AxisKind, cracks: readonly Crack[], colours: SpacetimeColours): void {
@@ -45,16 +40,16 @@ function paintCracks(pen: Pen, cracks: readonly Crack[], colours: SpacetimeColou
     const [from, to] = [toPlace(plan, start), toPlace(plan, end)];
     if (from > plan.edge || to < plan.along.start || across < plan.across.start || across > plan.across.end) continue;
     const shape = crackShape(from, to, across, toPlace(plan, 0), { start: plan.along.start, end: plan.edge });
-    trace(context, shape.outline);
+    trace(pen, ...shape.outline);
     context.closePath();
     context.fillStyle = colours.base;
     context.fill();
-    trace(context, shape.edge);
+    trace(pen, ...shape.edge);
     context.setLineDash([]);
     context.strokeStyle = colours.crackEdge;
     context.lineWidth = 1;
     context.stroke();
-    trace(context, shape.line);
+    trace(pen, ...shape.line);
     context.setLineDash([1, 5]);
     context.lineDashOffset = Number.isFinite(from) ? Math.max(0, shape.line[0]![0] - from) : 0;
     context.lineCap = 'round';

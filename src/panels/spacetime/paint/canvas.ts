@@ -74,9 +74,7 @@ export class DiagramPainter {
     if (!pen) return;
     this.paintPaper(picture);
     const { context } = pen;
-    context.setTransform(1, 0, 0, 1, 0, 0);
-    context.globalAlpha = 1;
-    context.clearRect(0, 0, this.canvas.width, this.canvas.height);
+    this.empty(context);
     context.drawImage(this.ground, 0, 0);
     const strength = lit?.dims === true ? strengths.dim : 1;
     this.inTime(pen, picture, (alpha) => {
@@ -144,7 +142,7 @@ export class DiagramPainter {
     paintArrows(pen, arrows, { kind: view.kind, cracks: view.story.cracks, colours, heavy: true });
     for (const event of events) {
       const place = placeOfEvent(view.chain.pieces, view.kind, plan, event);
-      if (place) paintCircle(pen, place.along, place.across, 3.5, colours);
+      if (place) paintCircle(pen, place.along, place.across, colours);
     }
   }
 

@@ -2,19 +2,17 @@
 import { hasText, translate } from '../../../base/i18n/text.ts';
 import { appearanceOf } from '../../../base/protocols/appearance.ts';
 import type { SpacetimeColours } from './colours.ts';
-import { fitted, write, type Pen } from './pen.ts';
+import { fitted, strokeLine, write, type Pen, type Stroke } from './pen.ts';
 import type { Life } from '../model/piece.ts';
 import { toPlace } from '../model/plan.ts';
 import type { RoleStart, ClusterHistory, Reign } from '../model/cluster-history.ts';
 import { bandsOf, reignLabels } from '../model/term-bar.ts';
 
-type Stroke = { readonly colour: string; readonly width: number; readonly dash: readonly number[] };
-
 /** A lifeline's stroke, in the hue of its node's role. */
 function strokeOf({ up, role, process }: Life, colours: SpacetimeColours): Stroke {
   if (!up) return { colour: colours.lineStrong, width: 1.25, dash: [1, 5] };
   const appearance = role === null || process === null ? undefined : appearanceOf(process)?.roles?.[role];
-  if (!appearance || appearance.look === 'open') return { colour: colours.ink3, width: 1.25, dash: [] };
+  if (!appearance || appearance.look === 'open') return { colour: colours.ink3, width: 1.25 };
   return { colour: colours[appearance.hue], width: 4.5, dash: appearance.look === 'dashed' ? [5, 3] : [] };
 }
 
@@ -40,7 +38,8 @@ export function paintRegions(pen: Pen, colours: SpacetimeColours): void {
   }
 }
 
-export function paintLives({ context, plan }: Pen, { lives }: ClusterHistory, colours: SpacetimeColours): void {
+export function paintLives(pen: Pen, { lives }: ClusterHistory, colours: SpacetimeColours): void {
+  const { context, plan } = pen;
   const { along, edge } = plan;
   plan.order.nodes.forEach((node, lane) => {
     const across = plan.places[lane]!;
@@ -49,19 +48,11 @@ export function paintLives({ context, plan }: Pen, { lives }: ClusterHistory, co
       const from = Math.max(along.start, toPlace(plan, start));
       const to = Math.min(edge - 14, toPlace(plan, end));
       if (to <= from) continue;
-      const { colour, width, dash } = strokeOf(life, colours);
-      context.strokeStyle = colour;
-      context.lineWidth = width;
-      context.setLineDash([...dash]);
       // Anchor the dashes to the axis, so that they scroll with it.
       context.lineDashOffset = from - toPlace(plan, 0);
-      context.beginPath();
-      context.moveTo(from, across);
-      context.lineTo(to, across);
-      context.stroke();
+      strokeLine(pen, [from, across], [to, across], strokeOf(life, colours));
     }
   });
-  context.setLineDash([]);
   context.lineDashOffset = 0;
 }
 
@@ -79,7 +70,7 @@ export function paintRoles(pen: Pen, roles: readonly RoleStart[], colours: Space
     if (lane === undefined || place < plan.along.start - 100 || place > plan.edge) continue;
     const appearance = life.process === null ? undefined : appearanceOf(life.process)?.roles?.[life.role ?? ''];
     if (!appearance || appearance.look === 'open') continue;
-    paintCircle(pen, place, plan.places[lane]!, 3.5, colours);
+    paintCircle(pen, place, plan.places[lane]!, colours);
     const key = `role.${life.role ?? ''}`;
     if (plan.vertical || !hasText(key) || place - (named.get(lane) ?? -Infinity) < NAMES_APART) continue;
     named.set(lane, place);
@@ -92,15 +83,11 @@ export function paintRoles(pen: Pen, roles: readonly RoleStart[], colours: Space
   }
 }
 
-export function paintCircle(
-  { context }: Pen,
-  along: number,
-  across: number,
-  radius: number,
-  colours: SpacetimeColours,
-): void {
+const CIRCLE_RADIUS = 3.5;
+
+export function paintCircle({ context }: Pen, along: number, across: number, colours: SpacetimeColours): void {
   context.beginPath();
-  context.arc(along, across, radius, 0, 2 * Math.PI);
+  context.arc(along, across, CIRCLE_RADIUS, 0, 2 * Math.PI);
   context.fillStyle = colours.sheet;
   context.fill();
   context.strokeStyle = colours.ink;

@@ -6,7 +6,7 @@ import type { SpacetimeColours } from './colours.ts';
 import type { DiagramPoint } from '../input/gestures.ts';
 import { placeOfEvent } from '../input/hit-test.ts';
 import { TICKS_APART } from './background.ts';
-import { turn, write, type Pen } from './pen.ts';
+import { strokeLine, trace, turn, write, type Pen } from './pen.ts';
 import type { Arrow, Action, DiagramPiece } from '../model/piece.ts';
 import { gapPlace, toPlace, type Plan } from '../model/plan.ts';
 import type { ClusterHistory } from '../model/cluster-history.ts';
@@ -15,30 +15,21 @@ import type { View } from '../model/view.ts';
 
 /** Draws a dotted line from each intervention to its target. */
 export function paintActions(
-  { context, plan }: Pen,
+  pen: Pen,
   { actions, cracks }: ClusterHistory,
   kind: AxisKind,
   colours: SpacetimeColours,
 ): void {
+  const { context, plan } = pen;
   const top = plan.across.start - 4;
   for (const action of actions) {
     const along = toPlace(plan, kind === 'time' ? action.time : action.event);
     if (along < plan.along.start || along > plan.edge) continue;
     const target = targetOf(action, along, plan, cracks);
     if (target !== null) {
-      context.strokeStyle = colours.cut;
-      context.lineWidth = 1.2;
-      context.setLineDash([2, 3]);
-      context.beginPath();
-      context.moveTo(along, top - 2);
-      context.lineTo(along, target);
-      context.stroke();
-      context.setLineDash([]);
+      strokeLine(pen, [along, top - 2], [along, target], { colour: colours.cut, width: 1.2, dash: [2, 3] });
     }
-    context.beginPath();
-    context.moveTo(along, top);
-    context.lineTo(along - 4.5, top - 8);
-    context.lineTo(along + 4.5, top - 8);
+    trace(pen, [along, top], [along - 4.5, top - 8], [along + 4.5, top - 8]);
     context.closePath();
     context.fillStyle = colours.cut;
     context.fill();
@@ -56,22 +47,19 @@ function targetOf(action: Action, along: number, plan: Plan, cracks: ClusterHist
 }
 
 export function paintViolations(
-  { context, plan }: Pen,
+  pen: Pen,
   violations: readonly Violation[],
   pieces: readonly DiagramPiece[],
   kind: AxisKind,
   colours: SpacetimeColours,
 ): void {
+  const { context, plan } = pen;
   for (const violation of violations) {
     const place = placeOfEvent(pieces, kind, plan, violation.event);
     const along = place?.along ?? toPlace(plan, kind === 'time' ? violation.time : violation.event);
     const across = place?.across ?? plan.across.start - 8;
     if (along < plan.along.start || along > plan.edge) continue;
-    context.beginPath();
-    context.moveTo(along, across - 6);
-    context.lineTo(along + 6, across);
-    context.lineTo(along, across + 6);
-    context.lineTo(along - 6, across);
+    trace(pen, [along, across - 6], [along + 6, across], [along, across + 6], [along - 6, across]);
     context.closePath();
     context.lineWidth = 2;
     context.strokeStyle = colours.sheet;
@@ -83,23 +71,17 @@ export function paintViolations(
 
 /** Previews a dragged arrow, in the colour of interventions if releasing it here has an effect. */
 export function paintPulled(
-  { context, plan }: Pen,
+  pen: Pen,
   arrow: Arrow,
   place: DiagramPoint,
   { kind, story }: View,
   does: boolean,
   colours: SpacetimeColours,
 ): void {
-  const [start] = lineOf(arrow, kind, plan, story.cracks)?.points ?? [];
+  const [start] = lineOf(arrow, kind, pen.plan, story.cracks)?.points ?? [];
   if (!start) return;
-  context.strokeStyle = does ? colours.cut : colours.ink3;
-  context.lineWidth = 2;
-  context.setLineDash([4, 3]);
-  context.beginPath();
-  context.moveTo(start[0], start[1]);
-  context.lineTo(place.along, place.across);
-  context.stroke();
-  context.setLineDash([]);
+  const colour = does ? colours.cut : colours.ink3;
+  strokeLine(pen, start, [place.along, place.across], { colour, width: 2, dash: [4, 3] });
 }
 
 /**
@@ -129,12 +111,7 @@ export function paintPlayhead(pen: Pen, value: number, kind: AxisKind, colours: 
   const { along, edge, vertical, foot, span } = plan;
   const place = toPlace(plan, value);
   if (place < along.start - 1 || place > edge) return;
-  context.strokeStyle = colours.playhead;
-  context.lineWidth = 1.5;
-  context.beginPath();
-  context.moveTo(place, vertical ? 8 : 0);
-  context.lineTo(place, foot + 2);
-  context.stroke();
+  strokeLine(pen, [place, vertical ? 8 : 0], [place, foot + 2], { colour: colours.playhead, width: 1.5 });
   const text = writtenAt(kind, value, span, along.end - along.start);
   const size = vertical ? 12 : 11;
   context.setTransform(ratio, 0, 0, ratio, 0, 0);
@@ -156,19 +133,15 @@ export function paintPlayhead(pen: Pen, value: number, kind: AxisKind, colours: 
 }
 
 /** Paints a scroll bar if the lifelines overflow. */
-export function paintScroll({ context, plan }: Pen, colours: SpacetimeColours): void {
+export function paintScroll(pen: Pen, colours: SpacetimeColours): void {
+  const { context, plan } = pen;
   const { overflow, across, places, edge } = plan;
   if (overflow === 0) return;
   const room = across.end - across.start;
   const scrolled = across.start - (places[0] ?? across.start);
   const length = (room * room) / (room + overflow);
   const start = across.start + (scrolled / overflow) * (room - length);
-  context.strokeStyle = colours.lineStrong;
-  context.lineWidth = 3;
   context.lineCap = 'round';
-  context.beginPath();
-  context.moveTo(edge - 5, start);
-  context.lineTo(edge - 5, start + length);
-  context.stroke();
+  strokeLine(pen, [edge - 5, start], [edge - 5, start + length], { colour: colours.lineStrong, width: 3 });
   context.lineCap = 'butt';
 }

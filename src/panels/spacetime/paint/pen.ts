@@ -1,5 +1,6 @@
 /** A canvas on which one draws along and across, whichever way time runs. */
 import type { Plan } from '../model/plan.ts';
+import type { Corner } from './crack-shape.ts';
 
 export type Pen = {
   readonly context: CanvasRenderingContext2D;
@@ -12,6 +13,33 @@ export type Pen = {
 export function turn({ context, plan, ratio }: Pen): void {
   if (plan.vertical) context.setTransform(0, ratio, ratio, 0, 0, 0);
   else context.setTransform(ratio, 0, 0, ratio, 0, 0);
+}
+
+/** Begins a path through the corners. */
+export function trace({ context }: Pen, ...corners: readonly Corner[]): void {
+  context.beginPath();
+  corners.forEach(([along, across], at) => (at === 0 ? context.moveTo(along, across) : context.lineTo(along, across)));
+}
+
+export type Segment = readonly [from: Corner, to: Corner];
+export type Stroke = { readonly colour: string; readonly width: number; readonly dash?: readonly number[] };
+
+/** Strokes all segments as one path. */
+export function strokeSegments({ context }: Pen, segments: readonly Segment[], stroke: Stroke): void {
+  context.strokeStyle = stroke.colour;
+  context.lineWidth = stroke.width;
+  context.setLineDash(stroke.dash ?? []);
+  context.beginPath();
+  for (const [from, to] of segments) {
+    context.moveTo(from[0], from[1]);
+    context.lineTo(to[0], to[1]);
+  }
+  context.stroke();
+  context.setLineDash([]);
+}
+
+export function strokeLine(pen: Pen, from: Corner, to: Corner, stroke: Stroke): void {
+  strokeSegments(pen, [[from, to]], stroke);
 }
 
 export type Writing = {
