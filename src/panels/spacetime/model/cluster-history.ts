@@ -1,7 +1,9 @@
 /** The slowly changing state along a chain of pieces: node states, partitions, terms and leaders. Pure. */
-import type { Nanoseconds } from '../../../../workers/core/model/time.ts';
-import type { LinkId, NodeId } from '../../../../workers/core/model/topology.ts';
-import type { AxisKind } from '../../timeline/axis.ts';
+import type { NodeId } from '../../../../workers/core/model/topology.ts';
+import type { Mutable } from '../../../../workers/core/util/json.ts';
+import { grouped } from '../../../../workers/core/util/list.ts';
+import { getOrInsert } from '../../../../workers/core/util/map.ts';
+import { valueOf, type AxisKind } from '../../timeline/axis.ts';
 import { connectedComponents } from '../../../run/frames/connection.ts';
 import type { Action, Life, LifeChange, LinkChange, DiagramPiece } from './piece.ts';
 
@@ -20,8 +22,8 @@ export type TermSpan = {
 
 export type Reign = { readonly node: NodeId; readonly term: number; readonly start: number; readonly end: number };
 
-/** The event at which a node took on a role. */
-export type RoleStart = { readonly node: NodeId; readonly event: number; readonly at: number; readonly life: Life };
+/** The place on the axis at which a node took on a role. */
+export type RoleStart = { readonly node: NodeId; readonly at: number; readonly life: Life };
 
 export type ClusterHistory = {
   readonly lives: ReadonlyMap<NodeId, readonly LifeSpan[]>;
@@ -32,17 +34,13 @@ export type ClusterHistory = {
   readonly actions: readonly Action[];
 };
 
-function placeOn(kind: AxisKind): (change: { readonly event: number; readonly time: Nanoseconds }) => number {
-  return kind === 'time' ? ({ time }) => time : ({ event }) => event;
-}
-
 export function clusterHistoryOf(
   pieces: readonly DiagramPiece[],
   kind: AxisKind,
   lanes: readonly NodeId[],
 ): ClusterHistory {
   const changes = pieces.flatMap((piece) => piece.lifeChanges);
-  const place = placeOn(kind);
+  const place: Place = (change) => valueOf(kind, change);
   const lives = livesOf(pieces[0], changes, place);
   return {
     lives,
@@ -53,18 +51,17 @@ export function clusterHistoryOf(
   };
 }
 
-type Place = (change: { readonly event: number; readonly time: Nanoseconds }) => number;
+type Place = (change: LifeChange | LinkChange) => number;
 
 function livesOf(
   first: DiagramPiece | undefined,
   changes: readonly LifeChange[],
   place: Place,
 ): ReadonlyMap<NodeId, readonly LifeSpan[]> {
-  const spans = new Map<NodeId, { start: number; end: number; life: Life }[]>();
+  const spans = new Map<NodeId, Mutable<LifeSpan>[]>();
   for (const [node, life] of first?.lives ?? []) spans.set(node, [{ start: -Infinity, end: Infinity, life }]);
   for (const change of changes) {
-    const list = spans.get(change.node) ?? [];
-    spans.set(change.node, list);
+    const list = getOrInsert(spans, change.node, () => []);
     const at = place(change);
     const last = list.at(-1);
     if (last && last.end === Infinity) last.end = at;
@@ -78,10 +75,11 @@ function cracksOf(pieces: readonly DiagramPiece[], lanes: readonly NodeId[], pla
   const [first] = pieces;
   if (!first) return [];
   const links = new Map(first.links);
-  const cracks: { gap: number; start: number; end: number }[] = [];
-  const open = new Map<number, { gap: number; start: number; end: number }>();
+  const cracks: Mutable<Crack>[] = [];
+  const open = new Map<number, Mutable<Crack>>();
   const look = (at: number): void => {
-    const parts = connectedComponents(lanes, joining(links));
+    const joining = [...links.values()].filter(({ joins }) => joins);
+    const parts = connectedComponents(lanes, joining);
     for (let gap = 0; gap + 1 < lanes.length; gap++) {
       const apart = parts[gap] !== parts[gap + 1];
       const before = open.get(gap);
@@ -96,28 +94,13 @@ function cracksOf(pieces: readonly DiagramPiece[], lanes: readonly NodeId[], pla
     }
   };
   look(-Infinity);
-  for (const changes of byEvent(pieces.flatMap((piece) => piece.linkChanges))) {
+  const linkChanges = pieces.flatMap((piece) => piece.linkChanges);
+  // By event, so that a partition that cuts many links is evaluated once.
+  for (const changes of grouped(linkChanges, ({ event }) => event).values()) {
     for (const { link, ends, joins } of changes) links.set(link, { ends, joins });
     look(place(changes[0]!));
   }
   return cracks.filter(({ start, end }) => end > start);
-}
-
-function* joining(
-  links: ReadonlyMap<LinkId, { readonly ends: readonly [NodeId, NodeId]; readonly joins: boolean }>,
-): Iterable<{ readonly ends: readonly [NodeId, NodeId] }> {
-  for (const link of links.values()) if (link.joins) yield link;
-}
-
-/** Groups link changes by event, so that a partition that cuts many links is evaluated once. */
-function byEvent(changes: readonly LinkChange[]): readonly (readonly LinkChange[])[] {
-  const groups: LinkChange[][] = [];
-  for (const change of changes) {
-    const last = groups.at(-1);
-    if (last?.[0]?.event === change.event) last.push(change);
-    else groups.push([change]);
-  }
-  return groups;
 }
 
 function termsOf(
@@ -125,9 +108,9 @@ function termsOf(
   changes: readonly LifeChange[],
   place: Place,
 ): Pick<ClusterHistory, 'terms' | 'reigns'> {
-  const terms: { start: number; end: number; shares: TermSpan['shares'] }[] = [];
-  const reigns: { node: NodeId; term: number; start: number; end: number }[] = [];
-  const ruling = new Map<NodeId, { node: NodeId; term: number; start: number; end: number }>();
+  const terms: Mutable<TermSpan>[] = [];
+  const reigns: Mutable<Reign>[] = [];
+  const ruling = new Map<NodeId, Mutable<Reign>>();
   const now = new Map<NodeId, Life>(first?.lives ?? []);
   const reign = (node: NodeId, life: Life | null, at: number): void => {
     const before = ruling.get(node);
@@ -176,12 +159,12 @@ function rolesOf(first: DiagramPiece | undefined, changes: readonly LifeChange[]
   const roles = new Map<NodeId, string | null>();
   for (const [node, life] of first?.lives ?? []) roles.set(node, life.role);
   return changes.flatMap((change) => {
-    const { node, event, life } = change;
+    const { node, life } = change;
     const before = roles.get(node);
     roles.set(node, life?.role ?? null);
     // A node's first role is not marked, and neither is the loss of a role.
     return life && life.role !== null && before !== undefined && before !== null && before !== life.role
-      ? [{ node, event, at: place(change), life }]
+      ? [{ node, at: place(change), life }]
       : [];
   });
 }

@@ -67,19 +67,9 @@ export type LinkChange = {
   readonly joins: boolean;
 };
 /** An intervention and its target nodes: for a link that was cut or restored, the link's ends. */
-export type Action = {
-  readonly event: number;
-  readonly time: Nanoseconds;
-  readonly do: Intervention;
-  readonly nodes: readonly NodeId[];
-};
+export type Action = { readonly event: number; readonly time: Nanoseconds; readonly nodes: readonly NodeId[] };
 /** A packet that ended in a node, without having come from a link. */
-export type Stop = {
-  readonly event: number;
-  readonly time: Nanoseconds;
-  readonly node: NodeId;
-  readonly reason: DropReason;
-};
+export type Stop = { readonly event: number; readonly time: Nanoseconds; readonly node: NodeId };
 
 export type DiagramPiece = {
   /** Chunks are numbered from 0; this one holds the events from `first` on. */
@@ -222,7 +212,7 @@ class ArrowRecorder {
     if (input.kind === 'drop') {
       const flew = this.end(event, input.packet, input.position ?? 1, input.reason);
       if (!flew && event.node !== null) {
-        this.stops.push({ event: event.event, time: event.time, node: event.node, reason: input.reason });
+        this.stops.push({ event: event.event, time: event.time, node: event.node });
       }
     }
     for (const effect of event.effects) this.effect(effect, event);
@@ -304,12 +294,7 @@ export function pieceOf(chunk: EventChunk, length: number): DiagramPiece {
     arrows.event(event);
     const { input } = event;
     if (input.kind === 'intervention' && input.applied) {
-      actions.push({
-        event: event.event,
-        time: event.time,
-        do: input.intervention.do,
-        nodes: lives.nodesOf(input.intervention.do),
-      });
+      actions.push({ event: event.event, time: event.time, nodes: lives.nodesOf(input.intervention.do) });
     }
   }
   return {

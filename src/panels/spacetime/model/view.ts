@@ -2,6 +2,7 @@
  * Computes the diagram's view at a playhead, from the tape and the visible span. Unchanged parts keep their identity.
  */
 import type { BranchInfo, EventChunk } from '../../../../workers/service/contract.ts';
+import { isSameSequence } from '../../../../workers/core/util/counts.ts';
 import { findBranch } from '../../../run/state/branches.ts';
 import type { Frame, Session } from '../../../run/state/types.ts';
 import { extentOf, valueOf, type AxisKind, type Extent, type Span } from '../../timeline/axis.ts';
@@ -31,15 +32,11 @@ export type View = {
 
 type Inputs = readonly unknown[];
 
-function same(a: Inputs, b: Inputs): boolean {
-  return a.length === b.length && a.every((part, at) => part === b[at]);
-}
-
 /** Memoises the last value while the inputs are identical. */
 export function remembered<Value>(): (inputs: Inputs, make: () => Value) => Value {
   let last: { readonly inputs: Inputs; readonly value: Value } | null = null;
   return (inputs, make) => {
-    if (last && same(last.inputs, inputs)) return last.value;
+    if (last && isSameSequence(last.inputs, inputs)) return last.value;
     last = { inputs, value: make() };
     return last.value;
   };
@@ -136,7 +133,7 @@ export class Viewer {
     const arrows = this.arrows([kind, span, ...chain.pieces], () => arrowsInView(chain.pieces, kind, span));
     this.crowded = arrows.length > ARROWS_MAX;
     const papers: Inputs = [kind, plan, story, arrows];
-    if (!same(papers, this.papers)) this.paper += 1;
+    if (!isSameSequence(papers, this.papers)) this.paper += 1;
     this.papers = papers;
     return { kind, plan, chain, story, arrows, paper: this.paper, known: stretchOfChain(chain, kind) };
   }
@@ -144,7 +141,7 @@ export class Viewer {
   /** The order of the lifelines, memoised by branch and network. */
   private orderOf(frame: Frame, chunk: EventChunk, branch: BranchInfo | undefined): LaneOrder {
     const seen: Inputs = [frame.topology, chunk, branch];
-    if (this.order && same(this.order.seen, seen)) return this.order.value;
+    if (this.order && isSameSequence(this.order.seen, seen)) return this.order.value;
     const network = [...frame.nodes, ...frame.links].map(({ spec }) => spec.id).join(' ');
     const before = this.order?.network === network && this.order.branch === branch ? this.order.value : null;
     const value =
