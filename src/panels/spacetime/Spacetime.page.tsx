@@ -1,5 +1,4 @@
 import { useEffect, useRef, type ReactNode } from 'react';
-import { useStore } from 'zustand';
 import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import type { Session } from '../../run/state/types.ts';
@@ -27,10 +26,7 @@ function Spacetime({ session }: { readonly session: Session }): ReactNode {
       diagram.destroy();
     };
   }, [session]);
-  const answer = useWhy(
-    session,
-    useStore(session.store, ({ asked }) => asked ?? null),
-  );
+  const answer = useWhy(session);
   useEffect(() => mounted.current?.explain(answer ? wayIn(answer) : []), [answer]);
   return (
     <section className="spacetime" aria-label={text('spacetime.title')}>

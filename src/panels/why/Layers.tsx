@@ -40,8 +40,7 @@ export function Layers({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const box = useRef<HTMLDivElement>(null);
   const width = useWidth(box);
-  const asked = useStore(session.store, (state) => state.asked ?? null);
-  const answer = useWhy(session, asked);
+  const answer = useWhy(session);
   const { all, shown } = useLayers(session);
   const hidden = all.filter((layer) => !shown.includes(layer));
   const steps = answer ? wayIn(answer) : [];

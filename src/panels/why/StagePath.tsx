@@ -1,5 +1,4 @@
 import { useEffect, type ReactNode } from 'react';
-import { useStore } from 'zustand';
 import type { LinkMarksProps } from '../shared/stage-view.ts';
 import { useWhy } from './reasons.ts';
 
@@ -7,10 +6,7 @@ import { useWhy } from './reasons.ts';
  * Marks on the network the links that the messages of a causal chain took, and the link on which a message was lost.
  */
 export function StagePath({ session, stage }: LinkMarksProps): ReactNode {
-  const course = useWhy(
-    session,
-    useStore(session.store, ({ asked }) => asked ?? null),
-  )?.course;
+  const course = useWhy(session)?.course;
   useEffect(() => {
     const links = [...(stage.current?.querySelectorAll<SVGGElement>('g.ln') ?? [])];
     for (const element of links) {

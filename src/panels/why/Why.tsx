@@ -22,7 +22,7 @@ import './why.css';
 export function Why({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const asked = useStore(session.store, (state) => state.asked ?? null);
-  const answer = useWhy(session, asked);
+  const answer = useWhy(session);
   const body = useRef<HTMLDivElement>(null);
   // Move the focus here: the answer is some twenty tab stops away from its button.
   useEffect(() => {

@@ -28,11 +28,12 @@ export function layerOf({ event, packet }: Reason): string | null {
 /** Cached, since the list and the drawing ask the same question. */
 const answers = new WeakMap<WhyQuestion, { readonly branch: BranchId; readonly answer: Promise<Answer> }>();
 
-/** @returns null until the answer has arrived */
-export function useWhy(session: Session, asked: WhyQuestion | null): Answer | null {
+/** The answer to the question that is asked. @returns null until the answer has arrived */
+export function useWhy(session: Session): Answer | null {
   const { simulator, store } = session;
   const run = useStore(store, (state) => state.info.run);
   const branch = useStore(store, (state) => state.branch);
+  const asked = useStore(store, (state) => state.asked ?? null);
   const ask = useCallback(async () => {
     if (!asked) return null;
     const known = answers.get(asked);
