@@ -35,6 +35,7 @@ export type Report = TestResult & {
 };
 
 type Row = readonly [string, string];
+type OptionalRows = readonly (Row | false | null | undefined)[];
 
 const BODY_LENGTH_MAX = 100;
 /** The most seeds, faults or links that are listed individually. */
@@ -115,52 +116,42 @@ const figureNames: { readonly [figure in Figure]: string } = {
   stableLatencyMaxMs: 'maximum latency (ms)',
 };
 
-function figureRows({ operations, stableLatencyMs: stable, anomaliesChecked, ...report }: Report): readonly Row[] {
+function figureRows({ operations, stableLatencyMs: stable, anomaliesChecked, ...report }: Report): OptionalRows {
   if (!operations) return [];
   const { all, ok, fail, info } = operations;
-  const rows: readonly (Row | null | undefined)[] = [
+  return [
     ['operations', `${all}: ${ok} ok, ${fail} failed, ${info} indefinite`],
     ['messages between servers', `${report.serverMessages}, ${rounded(report.messagesPerOperation)} per operation`],
     stable && ['stable latency', `median ${stable.median} ms, p95 ${stable.p95} ms, maximum ${stable.max} ms`],
     anomaliesChecked && ['anomalies looked for', anomaliesChecked.join(', ')],
   ];
-  return rows.filter((row) => row !== null && row !== undefined);
 }
 
 export function reportText(report: Report): string {
   const { seeds, shrunk, valid, strictlyValid, thresholds, challenge } = report;
-  const rows: readonly Row[] = [
+  const allMet = thresholds.every(({ met }) => met);
+  const rows: OptionalRows = [
     ...(seeds ? seedRows(seeds) : []),
     ['seed', String(report.seed)],
-    ...(report.real ? [['nodes', 'real processes in real time: the same seed gives another run'] as const] : []),
-    ...(shrunk
-      ? [
-          [
-            'shrunk to',
-            `time limit ${shrunk.timeLimit / SECOND} s, faults ${shrunk.faults}, cut links ${shrunk.cuts}`,
-          ] as const,
-        ]
-      : []),
+    report.real && ['nodes', 'real processes in real time: the same seed gives another run'],
+    shrunk && [
+      'shrunk to',
+      `time limit ${shrunk.timeLimit / SECOND} s, faults ${shrunk.faults}, cut links ${shrunk.cuts}`,
+    ],
     ...faultRows(report),
     ...figureRows(report),
     ['events', String(report.events)],
     ['digest', report.digest],
-    ...(thresholds.length > 0
-      ? [
-          [
-            `challenge ${challenge}`,
-            thresholds.every(({ met }) => met) ? 'thresholds met' : 'thresholds missed',
-          ] as const,
-        ]
-      : []),
+    thresholds.length > 0 && [`challenge ${challenge}`, allMet ? 'thresholds met' : 'thresholds missed'],
     ...thresholds.map(({ figure, value, below, met }): Row => {
       return [`  ${figureNames[figure]}`, `${rounded(value)}, ${met ? '' : 'not '}below ${below}`];
     }),
     ['valid', String(valid)],
-    ...(strictlyValid === valid ? [] : [['valid by stricter checks', String(strictlyValid)] as const]),
+    strictlyValid !== valid && ['valid by stricter checks', String(strictlyValid)],
   ];
   const nodes = `${report.nodes} ${report.nodes === 1 ? 'node' : 'nodes'}`;
-  return table(['workload', `${report.workload} on ${nodes}`], rows) + findingsText(report.findings);
+  const shown = rows.filter((row) => !!row);
+  return table(['workload', `${report.workload} on ${nodes}`], shown) + findingsText(report.findings);
 }
 
 export const logLine = (time: number, line: string): string => `${seconds(time)} ${line}`;
