@@ -41,27 +41,15 @@ export function timingConflicts(
   conflicts: Conflicts<keyof typeof electionTiming>,
 ): ProtocolWarning[] {
   const { given } = conflicts;
-  const isCompleted = (name: 'electionTimeoutMin' | 'electionTimeoutMax'): boolean =>
-    !(name in given) && electionTiming[name].follows(given) !== undefined;
+  const completed = (name: 'electionTimeoutMin' | 'electionTimeoutMax', from: typeof name): ProtocolWarning[] => {
+    const isCompleted = !(name in given) && electionTiming[name].follows(given) !== undefined;
+    return conflicts.when(isCompleted, 'setting-completed', name, from);
+  };
+  const isRangeEmpty = max < min || (max === min && !isScripted(scenario));
   return [
-    ...conflicts.when(
-      isCompleted('electionTimeoutMin'),
-      'setting-completed',
-      'electionTimeoutMin',
-      'electionTimeoutMax',
-    ),
-    ...conflicts.when(
-      isCompleted('electionTimeoutMax'),
-      'setting-completed',
-      'electionTimeoutMax',
-      'electionTimeoutMin',
-    ),
-    ...conflicts.when(
-      max < min || (max === min && !isScripted(scenario)),
-      'range-empty',
-      'electionTimeoutMax',
-      'electionTimeoutMin',
-    ),
+    ...completed('electionTimeoutMin', 'electionTimeoutMax'),
+    ...completed('electionTimeoutMax', 'electionTimeoutMin'),
+    ...conflicts.when(isRangeEmpty, 'range-empty', 'electionTimeoutMax', 'electionTimeoutMin'),
     ...conflicts.outlasts('electionTimeoutMin', 'heartbeatInterval'),
   ];
 }
