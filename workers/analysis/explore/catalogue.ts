@@ -31,8 +31,4 @@ export class Catalogue<Value extends object> {
   at(number: number): Value {
     return this.#values[number]!;
   }
-
-  get size(): number {
-    return this.#values.length;
-  }
 }
