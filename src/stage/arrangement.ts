@@ -7,7 +7,7 @@ import { lazyImport, importWithRetry } from '../base/util/lazy-import.ts';
 import type { Frame } from '../run/state/types.ts';
 import { BOXED_MAX, detailFor, LABELLED_MAX, ROOMY_WIDTH } from './layout/detail.ts';
 import type { Camera, Insets } from './paint/camera.ts';
-import { anyOverlap, totalOverlap, type Box, type Point, type Size } from './layout/geometry.ts';
+import { anyOverlap, boundsOf, totalOverlap, type Box, type Point, type Size } from './layout/geometry.ts';
 import {
   hasRegions,
   insetsOf,
@@ -108,11 +108,7 @@ export class Arrangement {
   private rows: ReadonlyMap<string, number> = new Map();
   /** The frame's nodes when the marks' kinds were last updated. */
   private outlined: Frame['nodes'] = [];
-  private stops: { layout: () => void; land: () => void; join: () => void } = {
-    layout: () => {},
-    land: () => {},
-    join: () => {},
-  };
+  private stops = { layout: () => {}, land: () => {}, join: () => {} };
 
   constructor(parts: ArrangementParts) {
     this.parts = parts;
@@ -335,10 +331,8 @@ export class Arrangement {
   }
 
   private drawLand(): void {
-    const {
-      sheet: { places },
-      layers,
-    } = this.parts;
+    const { sheet, layers } = this.parts;
+    const { places } = sheet;
     if (!places || layers.land.hasAttribute('d')) return;
     this.stops.land();
     let stop = (): void => {};
@@ -435,10 +429,8 @@ export class Arrangement {
 
   /** Moves the lanes down until no control covers a node. @returns false if they have no room */
   private fitLanes(): boolean {
-    const {
-      scene,
-      parts: { sheet },
-    } = this;
+    const { scene } = this;
+    const { sheet } = this.parts;
     const links = scene.links.map(({ spec }) => spec);
     for (const top of LANE_TOPS) {
       if (!this.layLanes(links, top)) continue;
@@ -502,9 +494,8 @@ export class Arrangement {
   /** Stretches the layout to the stage's aspect ratio, since regions and many labels need all of its room. */
   private fillStage({ top, right, bottom, left }: Insets): void {
     const { nodes } = this.scene;
-    const extent = (axis: 'x' | 'y'): number =>
-      Math.max(...nodes.map(({ home }) => home[axis])) - Math.min(...nodes.map(({ home }) => home[axis]));
-    const factor = ((this.size.width - left - right) / (this.size.height - top - bottom)) * (extent('y') / extent('x'));
+    const { width, height } = boundsOf(nodes.map(({ home }) => home));
+    const factor = ((this.size.width - left - right) / (this.size.height - top - bottom)) * (height / width);
     if (!(factor > 0 && factor < Infinity)) return;
     for (const node of nodes) {
       node.home = { x: node.home.x * factor, y: node.home.y };

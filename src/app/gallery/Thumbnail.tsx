@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
-import type { LinkFrame, NodeFrame, PacketInFlight } from '../../../workers/service/contract.ts';
+import type { NodeFrame, PacketInFlight } from '../../../workers/service/contract.ts';
 import { isWaiting, positionAt } from '../../../workers/core/model/packet.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { NodeSpec } from '../../../workers/core/model/topology.ts';
@@ -12,7 +12,8 @@ import { RegionAreas } from './RegionAreas.tsx';
 import { looksAlike, type Poster } from './posters.ts';
 import { resultThumbnail } from './ResultThumbnail.tsx';
 import { SequenceThumbnail } from './SequenceThumbnail.tsx';
-import type { Point } from '../../stage/layout/geometry.ts';
+import { between, boundsOf, type Point } from '../../stage/layout/geometry.ts';
+import { cutOf } from '../../run/frames/connection.ts';
 
 /** The size of a thumbnail, and the margin around its network. */
 const WIDTH = 320;
@@ -63,7 +64,7 @@ function NetworkThumbnail({ scenario, poster }: Props): ReactNode {
     const point = layout.positions.get(node) ?? { x: 0, y: 0 };
     return { x: point.x * scale + x, y: point.y * scale + y };
   };
-  const states = new Map(poster?.links.map((link) => [link.spec.id, link]));
+  const cuts = new Map(poster?.links.map(({ spec, state }) => [spec.id, cutOf(state)?.at]));
   const frames = new Map(poster?.nodes.map((node) => [node.spec.id, node]));
   const search = poster?.nodes.flatMap(({ processes }) => processes).find(({ view }) => view.search)?.view.search;
   const route = poster?.result?.route?.links ?? search?.ways.map(({ link }) => link);
@@ -74,17 +75,14 @@ function NetworkThumbnail({ scenario, poster }: Props): ReactNode {
       <RegionAreas
         nodes={nodes.map(({ id, region }) => ({ id, region, box: { ...at(id), halfWidth: 10, halfHeight: 10 } }))}
       />
-      <path
-        className="net"
-        d={links.map(({ id, ends }) => line(at(ends[0]), at(ends[1]), cutAt(states.get(id)))).join('')}
-      />
+      <path className="net" d={links.map(({ id, ends }) => line(at(ends[0]), at(ends[1]), cuts.get(id))).join('')} />
       <path
         className="net route"
-        d={links.flatMap(({ id, ends }) => (route?.includes(id) ? line(at(ends[0]), at(ends[1]), null) : [])).join('')}
+        d={links.flatMap(({ id, ends }) => (route?.includes(id) ? line(at(ends[0]), at(ends[1])) : [])).join('')}
       />
       <path
         className="crackline"
-        d={links.map(({ id, ends }) => crack(at(ends[0]), at(ends[1]), cutAt(states.get(id)))).join('')}
+        d={links.map(({ id, ends }) => crack(at(ends[0]), at(ends[1]), cuts.get(id))).join('')}
       />
       {poster?.flights.map((packet) => (
         <Packet key={packet.packet} packet={packet} time={poster.time} at={at} />
@@ -102,22 +100,20 @@ function NetworkThumbnail({ scenario, poster }: Props): ReactNode {
   );
 }
 
-function cutAt(link: LinkFrame | undefined): number | null {
-  if (!link) return null;
-  const [there, back] = link.state.cut;
-  return there ?? (back === null ? null : 1 - back);
+/** The coordinates of the point at a fraction of the way from `a` to `b`. */
+function along(a: Point, b: Point, fraction: number): string {
+  const { x, y } = between(a, b, fraction);
+  return `${round(x)} ${round(y)}`;
 }
 
 /** The SVG path of a link, with a gap where it is cut. */
-function line(a: Point, b: Point, cut: number | null): string {
-  const along = (part: number): string => `${round(a.x + (b.x - a.x) * part)} ${round(a.y + (b.y - a.y) * part)}`;
-  return cut === null
-    ? `M${along(0)}L${along(1)}`
-    : `M${along(0)}L${along(Math.max(0, cut - 0.06))}M${along(Math.min(1, cut + 0.06))}L${along(1)}`;
+function line(a: Point, b: Point, cut?: number): string {
+  const piece = (from: number, to: number): string => `M${along(a, b, from)}L${along(a, b, to)}`;
+  return cut === undefined ? piece(0, 1) : piece(0, Math.max(0, cut - 0.06)) + piece(Math.min(1, cut + 0.06), 1);
 }
 
-function crack(a: Point, b: Point, cut: number | null): string {
-  return cut === null ? '' : `M${round(a.x + (b.x - a.x) * cut)} ${round(a.y + (b.y - a.y) * cut)}m2-9l-5 6 6 6-5 6`;
+function crack(a: Point, b: Point, cut?: number): string {
+  return cut === undefined ? '' : `M${along(a, b, cut)}m2-9l-5 6 6 6-5 6`;
 }
 
 function Packet({
@@ -135,9 +131,7 @@ function Packet({
   const glyph = glyphOf(message, process);
   const angle = glyph.shape === 'triangle' ? (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI : 0;
   return (
-    <g
-      transform={`translate(${round(from.x + (to.x - from.x) * head)} ${round(from.y + (to.y - from.y) * head)}) rotate(${round(angle)}) scale(1.1)`}
-    >
+    <g transform={`translate(${along(from, to, head)}) rotate(${round(angle)}) scale(1.1)`}>
       <GlyphShape glyph={glyph} marks={marksOf(message, process)} />
     </g>
   );
@@ -187,13 +181,7 @@ function round(value: number): number {
 }
 
 function fit({ positions }: Layout): Fit {
-  const points = [...positions.values()];
-  const xs = points.map((point) => point.x);
-  const ys = points.map((point) => point.y);
-  const [left, right, top, bottom] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)];
-  const scale = Math.min(
-    (WIDTH - 2 * MARGIN) / Math.max(1, right - left),
-    (HEIGHT - 2 * MARGIN) / Math.max(1, bottom - top),
-  );
-  return { scale, x: WIDTH / 2 - ((left + right) / 2) * scale, y: HEIGHT / 2 - ((top + bottom) / 2) * scale };
+  const { left, top, width, height } = boundsOf([...positions.values()]);
+  const scale = Math.min((WIDTH - 2 * MARGIN) / Math.max(1, width), (HEIGHT - 2 * MARGIN) / Math.max(1, height));
+  return { scale, x: WIDTH / 2 - (left + width / 2) * scale, y: HEIGHT / 2 - (top + height / 2) * scale };
 }

@@ -51,6 +51,14 @@ export function centroid(points: readonly Point[]): Point {
   return { x: mean(points.map(({ x }) => x)), y: mean(points.map(({ y }) => y)) };
 }
 
+/** The smallest rectangle around some points. */
+export function boundsOf(points: readonly Point[]) {
+  const xs = points.map(({ x }) => x);
+  const ys = points.map(({ y }) => y);
+  const [left, top] = [Math.min(...xs), Math.min(...ys)];
+  return { left, top, width: Math.max(...xs) - left, height: Math.max(...ys) - top };
+}
+
 export function straightCurve(from: Point, to: Point): Curve {
   return { from, first: between(from, to, 1 / 3), second: between(from, to, 2 / 3), to, straight: true };
 }

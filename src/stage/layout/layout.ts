@@ -12,7 +12,7 @@ import type { GeographicPosition, LinkSpec, NodeId, NodeSpec } from '../../../wo
 import { BOXED_MAX } from './detail.ts';
 import { positionsInFile } from './file-positions.ts';
 import { MAP_HEIGHT, MAP_WIDTH, mapFor } from './geographic.ts';
-import { mean, crossSegments, rotate, type Point } from './geometry.ts';
+import { boundsOf, crossSegments, mean, rotate, type Point } from './geometry.ts';
 import { mappable } from './mappable.ts';
 import { meshLayout } from './mesh.ts';
 import { GOLDEN_ANGLE, neighboursOf, placeBesideNeighbours } from './neighbours.ts';
@@ -168,15 +168,9 @@ function circle(nodes: readonly NodeSpec[], links: readonly LinkSpec[]): Body[] 
 function crossingsOf(bodies: readonly Body[], links: readonly LinkSpec[]): number {
   const at = new Map(bodies.map((body) => [body.id, body]));
   let crossings = 0;
-  for (const [
-    index,
-    {
-      ends: [a, b],
-    },
-  ] of links.entries()) {
-    for (const {
-      ends: [c, d],
-    } of links.slice(index + 1)) {
+  const pairs = links.map(({ ends }) => ends);
+  for (const [index, [a, b]] of pairs.entries()) {
+    for (const [c, d] of pairs.slice(index + 1)) {
       const [from, to, otherFrom, otherTo] = [at.get(a), at.get(b), at.get(c), at.get(d)];
       const shared = a === c || a === d || b === c || b === d;
       if (!shared && from && to && otherFrom && otherTo && crossSegments(from, to, otherFrom, otherTo) !== null) {
@@ -228,9 +222,6 @@ function firstAtTopLeft(bodies: Body[]): Body[] {
 }
 
 function scaleToFit(points: readonly Point[]): number {
-  const xs = points.map((point) => point.x);
-  const ys = points.map((point) => point.y);
-  const width = Math.max(...xs) - Math.min(...xs) || 1;
-  const height = Math.max(...ys) - Math.min(...ys) || 1;
-  return Math.min(MAP_WIDTH / width, MAP_HEIGHT / height);
+  const { width, height } = boundsOf(points);
+  return Math.min(MAP_WIDTH / (width || 1), MAP_HEIGHT / (height || 1));
 }

@@ -1,4 +1,4 @@
-import type { Point, Size } from '../layout/geometry.ts';
+import { boundsOf, type Point, type Size } from '../layout/geometry.ts';
 import { anchored, identity, unproject, type Transform } from '../layout/transform.ts';
 
 /** Room that is kept free at the edges of a fitted picture (px). */
@@ -108,12 +108,7 @@ export function createCamera(firstSize: Size, { moving, moved }: CameraListeners
 
 function fitting(points: readonly Point[], insets: Insets, size: Size, closest: number): Transform | null {
   if (points.length === 0) return null;
-  const xs = points.map((point) => point.x);
-  const ys = points.map((point) => point.y);
-  const left = Math.min(...xs);
-  const top = Math.min(...ys);
-  const width = Math.max(...xs) - left;
-  const height = Math.max(...ys) - top;
+  const { left, top, width, height } = boundsOf(points);
   const room = {
     width: Math.max(40, size.width - insets.left - insets.right),
     height: Math.max(40, size.height - insets.top - insets.bottom),
