@@ -88,6 +88,7 @@ function changeOfMembers(cause: number | null, scene: CaptionContext): string | 
 }
 
 type Said = Omit<EventDescription, 'weight'>;
+type InputOf<Kind> = Extract<TapeEvent['input'], { kind: Kind }>;
 
 /** The protocol's text for one of its timers: `hello`, or `dead:LINK` for the timer that watches a link. */
 export function timerLine(
@@ -136,8 +137,11 @@ function describeInput(event: TapeEvent, scene: CaptionContext): Said {
       return carrier(event, args, scene);
     case 'hop':
       return forwarded(event, args, scene);
-    case 'drop':
-      return dropped(event, args, scene);
+    case 'drop': {
+      const isAtReceiver = input.reason === 'receiver-down' && event.node === input.to;
+      const kind = isAtReceiver ? 'receiver-down.itself' : input.reason;
+      return { sentence: { key: `caption.drop.${kind}`, args }, why: dropWhy(input, args, scene) };
+    }
     case 'stop':
       return { sentence: { key: 'caption.stop', args }, why: null };
     case 'exit':
@@ -209,21 +213,12 @@ function nameOf(packet: string, { chunk }: CaptionContext): string {
  * The delay broken down into its parts. For a single hop, the transmission time is also explained as the message's size
  * divided by the link's bandwidth.
  */
-function delays(
-  input: Extract<TapeEvent['input'], { kind: 'receive' }>,
-  node: NodeId | null,
-  { frame }: CaptionContext,
-): Sentence | null {
+function delays(input: InputOf<'receive'>, node: NodeId | null, { frame }: CaptionContext): Sentence | null {
   if (input.link === null) return null;
   const { queueing, transmission, propagation, bytes, from } = input;
   const link = frame?.links.find(({ spec }) => spec.id === input.link);
-  const direction =
-    link?.spec.ends[0] === from && link.spec.ends[1] === node
-      ? 0
-      : link?.spec.ends[1] === from && link.spec.ends[0] === node
-        ? 1
-        : null;
-  const bandwidth = link && direction !== null ? link.state.directions[direction].bandwidth : 0;
+  const direction = ([0, 1] as const).find((end) => link?.spec.ends[end] === from && link.spec.ends[1 - end] === node);
+  const bandwidth = link && direction !== undefined ? link.state.directions[direction].bandwidth : 0;
   const args = {
     queueing: formatDuration(queueing),
     transmission: formatDuration(transmission),
@@ -271,41 +266,25 @@ function carrier(event: TapeEvent, args: NoteArgs, scene: CaptionContext): Said 
   return { sentence: { key: up ? 'caption.link.up' : 'caption.link.down', args }, why };
 }
 
-function dropped(event: TapeEvent, args: NoteArgs, scene: CaptionContext): Said {
-  const { input } = event;
-  if (input.kind !== 'drop') throw new Error('Only a drop is told as a drop');
-  const isAtReceiver = input.reason === 'receiver-down' && event.node === input.to;
-  const sentence: Sentence = {
-    key: isAtReceiver ? 'caption.drop.receiver-down.itself' : `caption.drop.${input.reason}`,
-    args,
-  };
+function dropWhy(input: InputOf<'drop'>, args: NoteArgs, scene: CaptionContext): Sentence | null {
   const facts = packetsOf(scene.chunk).get(input.packet);
   const position = input.position === undefined ? null : formatPercent(Math.round(input.position * 100) / 100);
   switch (input.reason) {
     case 'loss': {
       const loss = lossOn(input.link, facts?.from ?? null, scene);
-      return {
-        sentence,
-        why: loss === null ? null : { key: 'caption.drop.loss.why', args: { loss: formatPercent(loss), position } },
-      };
+      return loss === null ? null : { key: 'caption.drop.loss.why', args: { loss: formatPercent(loss), position } };
     }
     case 'cut':
     case 'hand':
-      return {
-        sentence,
-        why: position === null ? null : { key: `caption.drop.${input.reason}.why`, args: { position } },
-      };
+      return position === null ? null : { key: `caption.drop.${input.reason}.why`, args: { position } };
     case 'queue':
-      return {
-        sentence,
-        why: facts ? { key: 'caption.drop.queue.why', args: { bytes: formatBytes(facts.bytes) } } : null,
-      };
+      return facts ? { key: 'caption.drop.queue.why', args: { bytes: formatBytes(facts.bytes) } } : null;
     case 'ttl':
-      return { sentence, why: { key: 'caption.drop.ttl.why', args: { ttl: scene.ttl } } };
+      return { key: 'caption.drop.ttl.why', args: { ttl: scene.ttl } };
     case 'no-route':
-      return { sentence, why: { key: 'caption.drop.no-route.why', args } };
+      return { key: 'caption.drop.no-route.why', args };
     default:
-      return { sentence, why: null };
+      return null;
   }
 }
 
@@ -314,11 +293,7 @@ function lossOn(link: LinkId | undefined, from: string | null, { frame }: Captio
   return found ? found.state.directions[found.spec.ends[1] === from ? 1 : 0].loss : null;
 }
 
-function done(
-  input: Extract<TapeEvent['input'], { kind: 'intervention' }>,
-  event: TapeEvent,
-  scene: CaptionContext,
-): Said {
+function done(input: InputOf<'intervention'>, event: TapeEvent, scene: CaptionContext): Said {
   const action = input.intervention.do;
   if (!input.applied) {
     return { sentence: { key: 'caption.no-effect', args: { action: scene.label(actionLabel(action)) } }, why: null };
@@ -345,25 +320,10 @@ function doneWhy(action: Intervention, event: TapeEvent, { frame }: CaptionConte
     const args = frame && caught(cut, frame);
     return args && args.on > 0 ? { key: 'caption.did.cut.why', args } : null;
   }
-  if (action.kind === 'delay') {
-    const flight = event.effects.find((effect) => effect.kind === 'flight');
-    return flight
-      ? {
-          key: 'caption.did.delay.why',
-          args: { by: formatDuration(action.by), arrive: formatInstant(flight.flight.arrive) },
-        }
-      : null;
-  }
-  if (action.kind === 'release') {
-    const flight = event.effects.find((effect) => effect.kind === 'flight')?.flight;
-    return flight
-      ? {
-          key: 'caption.did.release.why',
-          args: { by: formatDuration(flight.held?.for ?? 0), arrive: formatInstant(flight.arrive) },
-        }
-      : null;
-  }
-  return null;
+  const flight = event.effects.find((effect) => effect.kind === 'flight')?.flight;
+  if (!flight || (action.kind !== 'delay' && action.kind !== 'release')) return null;
+  const by = formatDuration(action.kind === 'delay' ? action.by : (flight.held?.for ?? 0));
+  return { key: `caption.did.${action.kind}.why`, args: { by, arrive: formatInstant(flight.arrive) } };
 }
 
 /** How many packets are on these links, and how many of them have not passed the cut. */
