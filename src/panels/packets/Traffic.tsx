@@ -44,6 +44,18 @@ export function Traffic({ session }: { readonly session: Session }): ReactNode {
     setBusy(true);
     void session.waitFor('export', saving).finally(() => setBusy(false));
   };
+  const formatButton = (form: 'har' | 'shiviz', label: string, name: string): ReactNode => (
+    <button
+      type="button"
+      className="btn small only-desk"
+      disabled={busy || !list}
+      title={name}
+      aria-label={name}
+      onClick={() => save(() => saveCapture(session, form))}
+    >
+      {label}
+    </button>
+  );
   return (
     <section className="drawerpage traffic" aria-label={text('drawer.name.packets')}>
       <div className="trafficbar">
@@ -74,28 +86,8 @@ export function Traffic({ session }: { readonly session: Session }): ReactNode {
         >
           CSV
         </button>
-        {list?.forms.includes('har') ? (
-          <button
-            type="button"
-            className="btn small only-desk"
-            disabled={busy}
-            title={text('packets.requests')}
-            aria-label={text('packets.requests')}
-            onClick={() => save(() => saveCapture(session, 'har'))}
-          >
-            HAR
-          </button>
-        ) : null}
-        <button
-          type="button"
-          className="btn small only-desk"
-          disabled={busy || !list}
-          title={text('packets.clocks')}
-          aria-label={text('packets.clocks')}
-          onClick={() => save(() => saveCapture(session, 'shiviz'))}
-        >
-          ShiViz
-        </button>
+        {list?.forms.includes('har') ? formatButton('har', 'HAR', text('packets.requests')) : null}
+        {formatButton('shiviz', 'ShiViz', text('packets.clocks'))}
         <ColumnsMenu names={list?.names ?? []} />
       </div>
       {list?.isCut ? <p className="listcut">{text('packets.cut', { count: formatCount(list.all) })}</p> : null}
