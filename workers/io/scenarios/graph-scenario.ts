@@ -86,13 +86,10 @@ export function scenarioOf(
 ): Scenario {
   const protocols = graphProtocolsOf(registry);
   const isDirected = directed && graph.links.some(({ from }) => from !== undefined);
-  const {
-    name: what,
-    wholeCosts,
-    directed: follows,
-  } = protocols.find(({ name, most = Infinity, directed: can = false }) =>
+  const chosen = protocols.find(({ name, most = Infinity, directed: can = false }) =>
     protocol === undefined ? graph.nodes.length <= most && (can || !isDirected) : name === protocol,
-  ) ?? protocols[0]!;
+  );
+  const { name: what, wholeCosts, directed: follows } = chosen ?? protocols[0]!;
   if (isDirected && !follows) throw fileError('graph.needs-both-ways', { protocol: what });
   const cost = costs.cost === undefined ? {} : { cost: spelledAsIn(graph.costs, costs.cost) };
   const network = networkOf(graph, { ...costs, ...cost, wholeCosts }, isDirected);

@@ -44,13 +44,9 @@ function columnsOf({ fields, line }: Row): ReadonlyMap<string, Named> {
     if (columns.has(column)) throw fileError('trace.header', { line, found: shown(fields.join(',')) });
     columns.set(column, { at, unit });
   }
+  const missing = COLUMNS.filter((known) => !columns.has(known));
   for (const { column, at } of named) {
-    const meant = columns.has(column)
-      ? null
-      : nearest(
-          column,
-          COLUMNS.filter((known) => !columns.has(known)),
-        );
+    const meant = columns.has(column) ? null : nearest(column, missing);
     if (meant !== null) {
       throw fileError('trace.column-nearest', { line, found: shown(fields[at]), known: COLUMNS, nearest: meant });
     }

@@ -1,8 +1,7 @@
 /** The clients of an AMQP broker, as a capture shows them. */
 import { isObject, textIn, type Json, type JsonObject } from '../../core/util/json.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
-import type { NodeId } from '../../core/model/topology.ts';
-import { distinct, handlingOf, median, rateOf, type Message, type Receipts } from './messages.ts';
+import { MILLISECOND, SECOND } from '../../core/model/time.ts';
+import { distinct, handlingOf, median, rateOf, type LatencyOf, type Message, type Receipts } from './messages.ts';
 import type { BrokerSetup } from './setting.ts';
 
 export const argument = ({ fields }: Message, name: string): Json =>
@@ -33,24 +32,16 @@ export const receipts: Receipts = {
 };
 
 /** @returns null if the capture has no publisher, or no consumer */
-export function amqpSetting(
-  messages: readonly Message[],
-  latencyOf: (a: NodeId, b: NodeId) => Nanoseconds,
-): BrokerSetup | null {
-  const published = messages.filter(({ name, sender }) => name === 'basic.publish' && sender === 'client');
-  const consumed = messages.filter(({ name }) => name === 'basic.consume');
+export function amqpSetting(messages: readonly Message[], latencyOf: LatencyOf): BrokerSetup | null {
+  const named = (wanted: string): readonly Message[] => messages.filter(({ name }) => name === wanted);
+  const published = named('basic.publish').filter(({ sender }) => sender === 'client');
+  const consumed = named('basic.consume');
   const [broker] = [...published, ...consumed].map(({ to }) => to);
   if (broker === undefined || published.length === 0 || consumed.length === 0) return null;
   const producers = distinct(published.map(({ from }) => from));
   const consumers = distinct(consumed.map(({ from }) => from));
-  const consume = consumers.map((consumer) =>
-    textIn(
-      argument(
-        consumed.find(({ from }) => from === consumer)!,
-        'queue',
-      ),
-    ),
-  );
+  const subscriptions = consumers.map((consumer) => consumed.find(({ from }) => from === consumer)!);
+  const consume = subscriptions.map((message) => textIn(argument(message, 'queue')));
   const queues = declared(messages, 'queue');
   const unknown = distinct([
     ...consume,
@@ -58,23 +49,15 @@ export function amqpSetting(
       argument(message, 'exchange') === '' ? [textIn(argument(message, 'routing_key'))] : [],
     ),
   ]).filter((name) => name !== '' && !queues.some((queue) => queue['name'] === name));
-  const bindings = messages.flatMap((message) =>
-    message.name === 'queue.bind'
-      ? [
-          {
-            source: argument(message, 'exchange'),
-            destination: argument(message, 'queue'),
-            destination_type: 'queue',
-            routing_key: argument(message, 'routing_key'),
-            arguments: {},
-          },
-        ]
-      : [],
-  );
-  const sizes = messages.flatMap(({ name, sender, fields }) =>
-    name === 'content header' && sender === 'client' && typeof fields['body-size'] === 'number'
-      ? [fields['body-size']]
-      : [],
+  const bindings = named('queue.bind').map((message) => ({
+    source: argument(message, 'exchange'),
+    destination: argument(message, 'queue'),
+    destination_type: 'queue',
+    routing_key: argument(message, 'routing_key'),
+    arguments: {},
+  }));
+  const sizes = named('content header').flatMap(({ sender, fields }) =>
+    sender === 'client' && typeof fields['body-size'] === 'number' ? [fields['body-size']] : [],
   );
   const settled = (name: string, field: string): number | null =>
     messages.flatMap((message) => (message.name === name ? [Number(argument(message, field))] : [])).at(-1) ?? null;

@@ -2,19 +2,16 @@
  * A cluster of Kafka with one topic and one group, as a capture shows them. No packet shows how long a consumer works
  * on a record.
  */
-import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
+import { isObject, textIn, type Json, type JsonObject } from '../../core/util/json.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import { kafkaSettings } from '../../protocols/brokers/kafka/settings.ts';
 import { bytesOfOctets } from '../../wire/kinds/octets.ts';
-import { distinct, every, median, rateOf, type Message } from './messages.ts';
+import { distinct, every, median, rateOf, sum, type Message } from './messages.ts';
 import type { BrokerSetup } from './setting.ts';
 
 /** Newer versions name a topic by its id alone. Only Metadata gives its name. */
 export function topicNames(messages: readonly Message[]): (topic: Json) => string {
-  const field = (topic: Json, name: string): string => {
-    const [value] = every(topic, name);
-    return typeof value === 'string' ? value : '';
-  };
+  const field = (topic: Json, name: string): string => textIn(every(topic, name)[0]);
   const topics = messages.flatMap(({ name, fields }) => (name === 'Metadata' ? every(fields, 'Topic') : []));
   const names = new Map(topics.map((topic) => [field(topic, 'topic_id'), field(topic, 'topic_name')]));
   return (topic) => {
@@ -30,10 +27,7 @@ function producing(about: About, produced: readonly Message[]): JsonObject {
   const { from, time, fields } = produced[0]!;
   const own = produced.filter((message) => message.from === from);
   const batches = own.map((message) => about(message));
-  const count = Math.max(
-    own.length,
-    every(batches, 'batch_size').reduce<number>((sum, size) => sum + Number(size), 0),
-  );
+  const count = Math.max(own.length, sum(every(batches, 'batch_size').map(Number)));
   const acks = fields['required_acks'] === -1 ? 'all' : String(Number(fields['required_acks']));
   return {
     acks,

@@ -1,5 +1,5 @@
 import { EntityDecoder } from '@nodable/entities';
-import { XMLParser, XMLValidator } from 'fast-xml-parser';
+import { XMLParser, XMLValidator, type ValidationError } from 'fast-xml-parser';
 import { placeAt } from './decode.ts';
 import { fileError } from './file-error.ts';
 import type { InputError } from './input-error.ts';
@@ -82,15 +82,7 @@ function detailOf(message: string): string {
 }
 
 /** A file that was cut off leaves elements open, which the validator lists from the outermost on. */
-function brokenXml({
-  msg,
-  line,
-  col,
-}: {
-  readonly msg: string;
-  readonly line: number;
-  readonly col?: number;
-}): InputError {
+function brokenXml({ msg, line, col }: ValidationError['err']): InputError {
   const open = /(?:"([^"]+)"\]' found|Unclosed tag '([^']+)')\.$/.exec(msg.slice(-300));
   const tag = open?.[1] ?? open?.[2];
   return tag === undefined
