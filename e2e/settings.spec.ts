@@ -79,6 +79,21 @@ test('of two runs, each keeps the policy that was chosen in it', async ({ page }
   await expect(run('B').getByRole('button', { name: /^policy: / })).toHaveAccessibleName('policy: Maglev');
 });
 
+test('a setting of one of two runs is an action of that run, and keeps the earlier ones', async ({ page }) => {
+  await openScenario(page, 'paxos-beside-raft', '3 s');
+  const run = page.getByRole('group', { name: 'Run A', exact: true });
+  await run.getByRole('button', { name: /^S5/ }).press('k');
+  await settle(page);
+  const dialog = await settings(page);
+  await dialog.getByLabel(/^longest election timeout/i).fill('900ms');
+  await runAnew(page, dialog);
+  const card = answerCard(page);
+  await expect(card.getByRole('group', { name: 'Earlier actions' })).toHaveText('1. Crash S5', WORK);
+  await expect(card.locator('.change')).toContainText('900 ms');
+  await undoButton(page).click();
+  await expect(card.locator('.change')).toContainText('Crash S5', WORK);
+});
+
 test('a group of choices has its heading, also where the parameter is known by its identifier', async ({ page }) => {
   await openScenario(page, 'routing-bad-news');
   const dialog = await settings(page);

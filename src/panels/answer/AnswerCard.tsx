@@ -136,6 +136,7 @@ function Story({ session: focused, followed, runs, asked, compareSettings }: Sto
       followed={null}
       footer={footer}
     >
+      {isOfPair && value && !value.written ? <RunLabel session={session} /> : null}
       <Paragraph session={session} answer={answer} />
     </KeyStepList>
   );

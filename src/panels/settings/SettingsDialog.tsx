@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { Result, OpenRequest, Simulator } from '../../../workers/service/contract.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { namingControl } from '../../run/settings/catalogue.ts';
+import { comparedParameters } from '../../run/settings/compared.ts';
 import { capital } from '../../base/i18n/format.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
@@ -17,11 +18,10 @@ import { ResetButton, ParameterField } from './ParameterField.tsx';
 import { ParameterGroup } from './ParameterGroup.tsx';
 import { RuleSwitches } from './RuleSwitches.tsx';
 import {
-  appliesToBothRuns,
   isSame,
   misfitOf,
   defaultFormValues,
-  editOf,
+  editsOf,
   refusedBy,
   requestOf,
   formValuesOf,
@@ -58,8 +58,8 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
   const anewInPair = namingControl(scenario) ? 'parameters.anew.both' : 'parameters.anew.one';
   const request = { ...requestOf(scenario, seed, typed), bugs: off };
   const actions = listActionsToKeep(session);
-  const canEdit = actions && (letter === null ? actions.length > 0 : appliesToBothRuns(scenario, request));
-  const edit = canEdit ? editOf(scenario, request) : null;
+  const canEdit = actions && (letter !== null || actions.length > 0);
+  const edits = canEdit ? editsOf(scenario, request, letter === null ? [] : comparedParameters(scenario)) : null;
   const id = useId();
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => show(form.current, refused && `${id}-${refused.parameter}`), [refused, id]);
@@ -73,8 +73,9 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
     const problem = misfitOf(scenario, typed, names) ?? (await tryToOpen(request, session.simulator));
     if (problem) return refuse(problem);
     close();
-    if (edit === 'unchanged') return session.player.seekEvent(-1);
-    return edit ? session.edit(edit) : open(request);
+    if (!edits) return open(request);
+    if (edits.length === 0) session.player.seekEvent(-1);
+    for (const { edit, alone } of edits) await session.edit(edit, alone);
   };
   const read = async (file: File): Promise<string | null> => {
     const result = await textOf(file, session.simulator);
@@ -136,7 +137,7 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
           {refused ? (
             <ProblemLine problem={hasText(refused.problem.key) ? refused.problem : { key: 'open.failed', args: {} }} />
           ) : null}
-          <p className="muted">{text(edit ? 'parameters.anew.kept' : 'parameters.anew')}</p>
+          <p className="muted">{text(edits ? 'parameters.anew.kept' : 'parameters.anew')}</p>
           {letter === null ? null : <p className="muted">{text(anewInPair, { run: letter })}</p>}
           <div className="dialogacts">
             {differing.length > 1 ? (

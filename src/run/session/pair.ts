@@ -210,12 +210,12 @@ export class Pair {
 
   /**
    * The runs changed by the latest action since the comparison began, or by any once Undo has made them the same. An
-   * edit of only one design does not count.
+   * edit of only one design does not count, unless it is of its settings.
    */
   actedIn(): readonly OpenSession[] {
     return this.lastDone().filter((run, _at, affected) => {
       const { edit, branch } = branchOf(run);
-      const isAction = edit !== null && (edit.kind !== 'draw' || affected.length > 1);
+      const isAction = edit !== null && (edit.kind !== 'draw' || edit.do.kind === 'settings' || affected.length > 1);
       return isAction && (this.numberOf(run, branch) > this.actionsBefore || this.areSame());
     });
   }
