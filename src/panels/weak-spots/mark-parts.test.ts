@@ -14,7 +14,7 @@ const LIBRARY = `parts:
   front: { is: service, endpoints: { find: [{ work: 5ms }], lend: [ledger] } }
   ledger: { is: database }`;
 
-test('an open failure marks every group of clients that it harms, each with its own share', () => {
+function markCrash(isOpen: boolean) {
   const subject = { scenario: expandShort(parse(LIBRARY), registry).scenario, registry };
   const { terms, trials } = planWeakSpots(subject, { faults: ['crash'], duration: 5e9 });
   const crash = tryFailure(
@@ -22,7 +22,18 @@ test('an open failure marks every group of clients that it harms, each with its 
     terms,
     trials.find(({ failure }) => failure.target === 'ledger')!,
   );
-  const marks = markParts([crash], crash, new Sentences(terms.baseline, 'en'), 'en');
+  return markParts([crash], isOpen ? crash : undefined, new Sentences(terms.baseline, 'en'), 'en');
+}
+
+test('the figure of a closed failure stands with its condition', () => {
+  expect(markCrash(false).ofPart('ledger', ['ledger'])).toMatchObject({
+    figure: expect.stringMatching(/^\d+% fail$/),
+    note: 'if ledger crashes',
+  });
+});
+
+test('an open failure marks every group of clients that it harms, each with its own share', () => {
+  const marks = markCrash(true);
   const figures = ['readers', 'staff', 'guests'].map((part) => marks.ofPart(part, [part]).figure);
   expect(figures).toEqual([expect.stringMatching(/^2\d% fail$/), expect.stringMatching(/^9\d% fail$/), '']);
 });

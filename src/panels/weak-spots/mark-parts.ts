@@ -33,7 +33,11 @@ export function markParts(
     path,
     failed,
     ofPart(part, nodes) {
-      const worst = { ...markOf(findWorstOfPart(risks, part, nodes)), note: noteOn(part, spots) };
+      const spot = findWorstOfPart(risks, part, nodes);
+      const worst = { ...markOf(spot), note: noteOn(part, spots) };
+      // Without its condition, a figure would read as the part's own at the playhead.
+      if (!open && worst.figure)
+        return { ...worst, note: translate('design.note.if', { failure: sentences.failure(spot!) }) };
       if (!open) return worst;
       if (failed.includes(part) && (open.kind === 'part' || nodes.includes(open.target))) {
         const isOne = open.kind !== 'part' && nodes.length > 1;

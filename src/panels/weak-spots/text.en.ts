@@ -27,6 +27,7 @@ export const texts = {
   'design.others': '{count} other {count:failure|failures}',
   'design.check.passes': 'The check passes: {expect}',
   'design.check.fails': 'The check fails: {expect}',
+  'design.note.if': 'if {failure}',
   'design.note.accepted': 'risk accepted',
   'design.note.untested': 'not tested',
   'design.one-instance': '1 {fault}',

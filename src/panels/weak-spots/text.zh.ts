@@ -25,6 +25,7 @@ export const texts = {
   'design.others': '另有 {count} 种故障',
   'design.check.passes': '检查通过：{expect}',
   'design.check.fails': '检查未通过：{expect}',
+  'design.note.if': '若 {failure}',
   'design.note.accepted': '已接受风险',
   'design.note.untested': '未测到',
   'design.one-instance': '1 个{fault}',

@@ -113,7 +113,9 @@ export function PartCard(
           {figure && !isFull ? <strong>{figure}</strong> : state}
         </span>
       </button>
-      <small>{note ?? (isFull && figure)}</small>
+      <small>
+        {isFull && figure} {note}
+      </small>
       <CrashButtons {...props} />
     </div>
   );
