@@ -78,3 +78,8 @@ export function capital(words: string): string {
 export function shortInstant(time: Nanoseconds): string {
   return `${formatNumber(Math.floor(time / 1_000_000) / 1000, 9)}\u00a0s`;
 }
+
+/** An instant beside durations: `249.5 ms`, and from 1 s on rounded down as outages are: `1.162 s`. */
+export function formatMoment(time: Nanoseconds): string {
+  return time < 1_000_000_000 ? formatDuration(time) : shortInstant(time);
+}

@@ -6,8 +6,7 @@ import {
   type RunDifference,
 } from '../../../workers/core/model/presentation/answer.ts';
 import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
-import { SECOND } from '../../../workers/core/model/time.ts';
-import { formatDuration, shortInstant } from '../../base/i18n/format.ts';
+import { formatMoment } from '../../base/i18n/format.ts';
 import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { translateOr, useLanguage, useText } from '../../base/i18n/text.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
@@ -30,12 +29,12 @@ export function AnswerFigures({ answer, runs }: Props): ReactNode {
   // A run that has not come to rest may still change after the comparison, as when a long timer expires.
   const mayGoOn = stoppedAt !== null || (!written && shownAt?.at(-1)?.time === until);
   const period = mayGoOn
-    ? text('answer.until', { from: formatEdge(from), time: formatEdge(stoppedAt ?? until) })
+    ? text('answer.until', { from: formatMoment(from), time: formatMoment(stoppedAt ?? until) })
     : null;
   if (figures.length === 0) return period && <p className="hint">{period}</p>;
   // A run that comes to rest never reaches the end of the comparison.
   const endsEarly = (shownAt?.at(-1)?.time ?? until) < until;
-  const edges = { from: formatEdge(from), until: formatEdge(until) };
+  const edges = { from: formatMoment(from), until: formatMoment(until) };
   const sinceAction = text(endsEarly ? 'answer.since' : 'answer.period', edges);
   const sinceStart = text(endsEarly ? 'answer.whole-run' : 'answer.up-to', { time: edges.until });
   const cell = ({ name }: ComparedFigure, value: FigureValue): string =>
@@ -77,9 +76,4 @@ export function AnswerFigures({ answer, runs }: Props): ReactNode {
       ))}
     </table>
   );
-}
-
-/** Formats a period's start or end, rounded down as outages are, so that no outage seems to precede its fault. */
-function formatEdge(time: number): string {
-  return time < SECOND ? formatDuration(time) : shortInstant(time);
 }

@@ -2,7 +2,7 @@
 import { formatFigure, type FigureValue, type RunDifference } from '../../../workers/core/model/presentation/answer.ts';
 import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
 import { lookUp } from '../../../workers/core/util/names.ts';
-import { formatDuration } from '../../base/i18n/format.ts';
+import { formatMoment } from '../../base/i18n/format.ts';
 import { currentLanguage, type Translate } from '../../base/i18n/text.ts';
 import { titleOfTotal, type Figure } from './figures.ts';
 import { plainFigure } from './result-figures.ts';
@@ -32,7 +32,7 @@ export function answerFigures(
     const start = track.isSinceAction ? from : 0;
     const own = textInLanguage(currentLanguage(), label);
     const title = titleOfTotal(track.metric ?? name, own, text);
-    const since = start > 0 ? text('headline.since', { time: formatDuration(start) }) : '';
+    const since = start > 0 ? text('headline.since', { time: formatMoment(start) }) : '';
     const figure = plainFigure(`answer-${name}`, title, ({ time }, run) => {
       if (!run?.answered || (time < start && !isAtAnswer)) return null;
       const { side } = run.answered;
@@ -41,7 +41,7 @@ export function answerFigures(
       const value = isAtAnswer || time >= until ? final[side] : live;
       if (value === null) return null;
       const isLive = value === live && time <= until;
-      const period = isLive ? since : text('headline.until', { time: formatDuration(until) });
+      const period = isLive ? since : text('headline.until', { time: formatMoment(until) });
       return {
         number: formatFigure(name, value),
         unit: period || (isAtAnswer ? '' : text('headline.so-far')),

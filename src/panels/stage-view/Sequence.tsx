@@ -2,7 +2,7 @@ import { useCallback, useEffect, useMemo, useState, type ReactNode } from 'react
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { EventChunk, KeyStep } from '../../../workers/service/contract.ts';
-import { formatDuration } from '../../base/i18n/format.ts';
+import { formatMoment } from '../../base/i18n/format.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
@@ -114,7 +114,7 @@ export function Sequence({ session, view, width, height }: StageViewProps): Reac
 
 /** The time of a row's first item, after `≥` if its last item comes at another time. */
 function timeOf(row: readonly Item[]): string {
-  const [first, last] = [formatDuration(row[0]!.time), formatDuration(row.at(-1)!.time)];
+  const [first, last] = [formatMoment(row[0]!.time), formatMoment(row.at(-1)!.time)];
   return first === last ? first : `≥ ${first}`;
 }
 

@@ -11,7 +11,7 @@ import {
   type FigureValue,
 } from '../../core/model/presentation/answer.ts';
 import type { Fact } from '../../core/model/presentation/lesson.ts';
-import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { MILLISECOND, timeBetween, type Nanoseconds } from '../../core/model/time.ts';
 import type { Agreement } from '../../core/model/work/account.ts';
 import { measureWork, outcomesSince, type Outcomes } from '../../core/model/work/measure.ts';
 import { sumOutagesOnClock } from '../../core/model/work/outages.ts';
@@ -200,7 +200,7 @@ export class RunWatch {
   /** The value of a note's slot, or without a slot the time from the action to that note (ms). */
   #valueOf(sighting: Sighting | undefined, slot: string | undefined): FigureValue {
     if (!sighting) return null;
-    if (slot === undefined) return (sighting.time - this.#from) / MILLISECOND;
+    if (slot === undefined) return timeBetween(this.#from, sighting.time) / MILLISECOND;
     const value = lookUp(sighting.args, slot) ?? null;
     return typeof value === 'number' ? value : this.#textOf(value, ', ');
   }

@@ -51,3 +51,8 @@ export function millisecondsOf(time: Nanoseconds, parts = 10): number {
 
 /** An instant as the clock shows it. A length beside two such instants has to be their difference. */
 export const onClock = (time: Nanoseconds): Nanoseconds => time - (time % MILLISECOND);
+
+/** The time between two instants. From 100 ms on it is written without decimals, and so is read from the clock. */
+export function timeBetween(from: Nanoseconds, to: Nanoseconds): Nanoseconds {
+  return to - from < 100 * MILLISECOND ? to - from : onClock(to) - onClock(from);
+}
