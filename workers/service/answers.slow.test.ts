@@ -220,6 +220,16 @@ test('two designs side by side are told from the user’s fault on', async () =>
   expect(steps[0]).toBe('both: db crashes.');
 });
 
+test('a fault that two designs share is a step of both', async () => {
+  const simulator = createSimulator(catalog);
+  const a = valueOf(
+    await simulator.open({ scenario: 'paxos-beside-raft', set: { electionTimeoutMax: 900 * MILLISECOND } }),
+  );
+  const b = valueOf(await simulator.open({ scenario: 'paxos-beside-raft', set: a.scenario.opening.beside! }));
+  const { steps } = (await simulator.keySteps(a.run, 0, { run: b.run, branch: 0, isCompared: true }))!;
+  expect(steps[0]).toMatchObject({ run: null, sentence: { en: 'S1 crashes.' } });
+});
+
 test('after an action in two runs, no two steps differ only in a number', async () => {
   const simulator = createSimulator(catalog);
   const a = valueOf(await simulator.open({ scenario: 'message-slow-subscriber' }));

@@ -315,7 +315,7 @@ test('the steps of an added instance tell that the crash of its part hits it too
   await act(both);
   const { branch } = await edit(shop({ count: 3 }));
   const told = JSON.stringify((await simulator.keySteps(run, branch))!.steps.map(({ sentence }) => sentence));
-  expect(told.match(/[^"]*crash[^"]*/g)).toEqual(['api-3 crashes.']);
+  expect(told.match(/[^"]*crash[^"]*/g)).toEqual(['Your earlier action: api-3 crashes.']);
 });
 
 test('the steps of a new instance tell no loss at an earlier crash', async () => {

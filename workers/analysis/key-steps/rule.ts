@@ -1,7 +1,7 @@
 /** Finds key steps for any run, by comparing it with the run without its actions, or with the run beside it. */
 import type { KeyStep } from '../../core/contract/key-steps.ts';
+import type { Setup } from '../../core/kernel/world.ts';
 import { hasOngoingWork } from '../../core/model/headline.ts';
-import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import { wholeTopology } from '../../core/model/members.ts';
 import { KEY_STEPS_MAX, type FamilySteps, type StepWording } from '../../core/model/presentation/key-steps.ts';
 import { SECOND } from '../../core/model/time.ts';
@@ -105,30 +105,32 @@ function explain(
     return { why: asUsual(fillIn(like.wording.says, [like], wholeTopology(setup.scenario, setup.interventions))) };
   }
   if (input.kind !== 'intervention' || step.source === 'note' || !step.wording) return {};
-  const isThis = ({ id }: AddressedIntervention): boolean => id === input.intervention.id;
-  const label = setup.scenario.interventions.some(isThis) ? asScripted : asEarlierAction;
-  if (action.without.some(isThis)) return { says: label(step.wording.says) };
+  if (action.without.some(({ id }) => id === input.intervention.id)) return labelOther(step, setup);
   // An action that the scenario would take itself only comes sooner, which explains why so little differs.
   const usual = without?.happenings.find(({ key, args }) => key === step.key && hitBy(args) === hitBy(step.args));
   if (usual && !occursIn(run)(usual)) return { why: usuallyAt(usual.event.time) };
   return changesNoStep ? { why: findUnmetNeed(input.intervention, setup) ? isIgnored : changesNothing } : {};
 }
 
-/** After a change of settings, the scenario's own faults would read as its effects. */
-function labelScripted({ source, wording }: Candidate): Partial<StepWording> {
-  return source === 'action' && wording ? { says: asScripted(wording.says) } : {};
+/** Says whose an action is, if it is not the one that the steps are about: it would read as that one's effect. */
+function labelOther({ source, wording, event: { input } }: Candidate, { scenario }: Setup): Partial<StepWording> {
+  if (source !== 'action' || !wording) return {};
+  const isOfUser =
+    input.kind === 'intervention' && scenario.interventions.every(({ id }) => id !== input.intervention.id);
+  return { says: (isOfUser ? asEarlierAction : asScripted)(wording.says) };
 }
 
 /** Words the chosen candidates of one run, each together with the happenings of its kind that follow it closely. */
 function tellRun(best: readonly Candidate[], compared: ComparedRun, changesNoStep: boolean, context: StepsContext) {
   const { setup, action, run, without } = compared;
-  const { wording, hasNewSettings } = context;
+  const { wording, members, hasNewSettings } = context;
+  const hasBegunAgain = hasNewSettings || (members && !action);
   // What the action causes shares no step with what happens anyway.
   const isUsual = action && without ? happensAnyway(run, without) : () => false;
   const chosen = best.map((step): Chosen<Worded> => ({
     run: null,
     members: [step],
-    wording: { ...step.wording, ...(hasNewSettings ? labelScripted(step) : explain(step, compared, changesNoStep)) },
+    wording: { ...step.wording, ...(hasBegunAgain ? labelOther(step, setup) : explain(step, compared, changesNoStep)) },
     isLike: (other) =>
       other.kind === step.kind &&
       other.event.time - step.event.time <= STEP_LENGTH_MAX &&
