@@ -17,12 +17,15 @@ function withoutGroups(report: WorkReport, names: readonly string[]): WorkReport
   return { ...report, outages: mergeOutages(periods.map((period) => ({ ...period, ...uncounted }))) };
 }
 
-/** The lasting outage that other groups have in both runs would hide the recovery of the `told` one. */
-function readReports({ without, with: changed, until }: TwoRuns, told: Finding | undefined): Reports {
+/** The other groups whose outage lasts in both runs. That would hide the recovery of the `told` one. */
+function listOthersStuck({ without, until }: TwoRuns, told: Finding | undefined): string[] {
+  const stuck = without.report(until).periods.flatMap(({ group, to }) => (to === null && group !== null ? group : []));
+  return !told?.group.name || stuck.includes(told.group.name) ? [] : stuck;
+}
+
+function readReports({ without, with: changed, until }: TwoRuns, leftOut: readonly string[]): Reports {
   const [usual, report] = [without.report(until), changed.report(until)];
-  const stuck = usual.periods.flatMap(({ group, to }) => (to === null && group !== null ? group : []));
-  if (stuck.length === 0 || !told?.group.name || stuck.includes(told.group.name)) return [usual, report];
-  return [withoutGroups(usual, stuck), withoutGroups(report, stuck)];
+  return leftOut.length === 0 ? [usual, report] : [withoutGroups(usual, leftOut), withoutGroups(report, leftOut)];
 }
 
 /** Whether work still waits, fails or stays away at the end. That denies a recovery, even without an outage. */
@@ -46,7 +49,8 @@ function endsOutage([usual, report]: Reports, from: Nanoseconds): boolean {
 /** Says whether the change's outage lasts or when it ends; nothing if the outage is not clearly the change's doing. */
 export function tellRecovery(runs: TwoRuns, findings: readonly Finding[], told: Finding | undefined): AnswerSentence[] {
   const { from, until } = runs;
-  const reports = readReports(runs, told);
+  const stuck = listOthersStuck(runs, told);
+  const reports = readReports(runs, stuck);
   const [usualReport, report] = reports;
   const { at, isLasting } = findRecovery(report, from);
   const hasOutageAnyway = outagesSince(usualReport, isLasting ? until : from).length > 0;
@@ -59,7 +63,8 @@ export function tellRecovery(runs: TwoRuns, findings: readonly Finding[], told: 
   if (at === from || at > until - CALM || leavesHarm(runs, reports, findings)) return [];
   // The length of an outage that an earlier fault has begun is not this change's doing.
   const hadBegun = usualReport.outages.some((usual) => usual.from < from && (usual.to ?? until) >= outages[0]!.from);
-  if (hadBegun) return [{ key: 'answer.outage.ends-at', args: { time: formatDelay(at) } }];
+  const group = stuck.length > 0 && { group: told!.group.name, form: 'group' };
+  if (hadBegun) return [{ key: 'answer.outage.ends-at', args: { ...group, time: formatDelay(at) } }];
   const length = sumOutagesOnClock(outages, 0, until);
-  return [{ key: 'answer.outage.ends', args: { count: outages.length, time: formatDelay(length) } }];
+  return [{ key: 'answer.outage.ends', args: { ...group, count: outages.length, time: formatDelay(length) } }];
 }

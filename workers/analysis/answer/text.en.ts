@@ -55,7 +55,7 @@ export const texts = {
   'answer.replicas.equal': 'The {count} running replicas end with the same data.',
   'answer.replicas.differ': 'The replicas end with <b>different data</b>.',
   'answer.partition.none': '<b>No running broker</b> leads {partitions}.',
-  'answer.partition.new': '<n>{node}</n> ends as the leader of the partition {partition}.',
+  'answer.partition.new': 'In the end, the leadership of {partitions} is with <n>{nodes}</n>.',
   'answer.partition.same': 'The partitions end with the same leaders.',
   'answer.partition.in-sync': 'The partitions end with <b>{now}</b> in-sync replicas in all instead of {before}.',
   'answer.reader.waiting':
@@ -133,6 +133,8 @@ export const texts = {
   'answer.work.longest': 'The longest wait of {work} is <b>{now}</b> instead of {before}.',
   'answer.outage.ends': '{count:The outage lasts|Several outages last a total of} <b>{time}</b>.',
   'answer.outage.ends-at': 'The outage ends at <b>{time}</b>.',
+  'answer.outage.ends_group': 'For {group}, {count:the outage lasts|several outages last a total of} <b>{time}</b>.',
+  'answer.outage.ends-at_group': 'For {group}, the outage ends at <b>{time}</b>.',
   'answer.outage.lasts': 'At {time} the system has not recovered.',
   'answer.lastArrivalMs': 'The last of the {work} is done at <b>{now}</b> instead of {before}.',
   'answer.ends-early': 'The run falls silent early: <b>{now}</b> messages arrive instead of {before}.',

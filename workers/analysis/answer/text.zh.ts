@@ -51,7 +51,7 @@ export const texts = {
   'answer.replicas.equal': '在运行的 {count} 个副本最终数据一致。',
   'answer.replicas.differ': '各副本最终<b>数据不一致</b>。',
   'answer.partition.none': '分区 {partitions} <b>没有在运行的领导者</b>。',
-  'answer.partition.new': '分区 {partition} 最后的领导者是 <n>{node}</n>。',
+  'answer.partition.new': '分区 {partitions} 最后由 <n>{nodes}</n> 领导。',
   'answer.partition.same': '最终各分区的领导者与原来相同。',
   'answer.partition.in-sync': '各分区同步副本的总数从 {before} 个变为 <b>{now}</b> 个。',
   'answer.reader.waiting':
@@ -126,6 +126,8 @@ export const texts = {
   'answer.work.longest': '{work}最长的一次等待从 {before} 变为 <b>{now}</b>。',
   'answer.outage.ends': '服务中断 {count} 次，共 <b>{time}</b>。',
   'answer.outage.ends-at': '中断在 <b>{time}</b> 时结束。',
+  'answer.outage.ends_group': '{group} 中断 {count} 次，共 <b>{time}</b>。',
+  'answer.outage.ends-at_group': '{group} 的中断在 <b>{time}</b> 时结束。',
   'answer.outage.lasts': '到 {time} 时仍未恢复。',
   'answer.lastArrivalMs': '{work}全部完成的时刻从 {before} 变为 <b>{now}</b>。',
   'answer.ends-early': '运行提前结束：送达的消息从 {before} 条减少到 <b>{now}</b> 条。',

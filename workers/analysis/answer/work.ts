@@ -213,11 +213,11 @@ function tellLongestWait(findings: readonly Finding[], unitsOf: UnitsOf) {
 }
 
 /** Tells how much work still waits, if all does, or if work is stuck in only one run and no count shows that. */
-function tellWaiting(finding: Finding, unitsOf: UnitsOf, isStalled: boolean): AnswerSentence | null {
+function tellWaiting(finding: Finding, unitsOf: UnitsOf, isInOutage: boolean): AnswerSentence | null {
   const { kind, without, with: changed } = finding;
   const [before, now] = unitsOf(finding.group);
   const wasStuck = before.overdue > 0;
-  const isStuck = now.overdue > 0 || (isStalled && now.waiting.count > before.waiting.count);
+  const isStuck = now.overdue > 0 || (isInOutage && now.waiting.count > before.waiting.count);
   const countsTell = isClear(finding) || countBad(changed) > countBad(without) || now.failed !== before.failed;
   const allWait = kind !== 'missing' && changed.offered > 0 && changed.judged === 0;
   if (!allWait && (countsTell || wasStuck === isStuck)) return null;
@@ -268,7 +268,7 @@ function compareWork(runs: TwoRuns, found: readonly Finding[]): Told {
   const recovery = tellRecovery(runs, findings, told);
   if (!told) return { sentences: recovery, figures: [] };
   const isStalled = recovery.length > 0;
-  const waiting = tellWaiting(told, unitsOf, isStalled);
+  const waiting = tellWaiting(told, unitsOf, recovery[0]?.key === 'answer.outage.lasts');
   const wait = clear ? undefined : tellLongestWait(findings, unitsOf);
   // The wait of work that is stuck for good is only the length of the run.
   const isStuck = unitsOf(told.group).some(({ overdue }) => overdue > 0);

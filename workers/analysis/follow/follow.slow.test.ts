@@ -98,7 +98,7 @@ test('a request that fails after retries says how many there were', async () => 
 test('a write to a frozen leader waits unread, and one that outlives its leader waits for the election', async () => {
   const frozen = await open('raft-election');
   await frozen.act(900, { kind: 'pause', node: 'S4' });
-  expect(answerOf(await frozen.send(1000, 'S4'))).toMatch(/^Not started after .* It waits unread at the frozen S4.$/);
+  expect(answerOf(await frozen.send(1000, 'S4'))).toMatch(/^Not started after .* The frozen S4 does not read it.$/);
   const { send, act } = await open('raft-election');
   await send(1000, 'S4');
   expect(answerOf((await act(1009, { kind: 'crash', node: 'S4' })).followed)).toMatch(/^Committed.*election/);
@@ -493,7 +493,7 @@ describe('an answer says why', () => {
     await act(300, { kind: 'cut', link: 'S1-S2' });
     await act(400, { kind: 'pause', node: 'S1' });
     const followed = await send(500, 'S1');
-    expect(followed.reasons.map(textOf)).toEqual(['It waits unread at the frozen S1.']);
+    expect(followed.reasons.map(textOf)).toEqual(['The frozen S1 does not read it.']);
     expect(followed.answerAt?.time).toBe(500 * MILLISECOND + followed.delay);
   });
 });

@@ -10,7 +10,7 @@ export const wayWords: Tracer['sentences'] = {
     zh: '{node} 只是路由进程暂停，仍按转发表把它转发给 {to}。',
   },
   unread: { en: 'It waits unread at {node}.', zh: '它停在 {node}，无人读取。' },
-  'lost.paused': { en: 'It waits unread at the frozen {node}.', zh: '{node} 已暂停，它停在那里无人读取。' },
+  'lost.paused': { en: 'The frozen {node} does not read it.', zh: '{node} 已暂停，没有读取它。' },
   'holder.crash': { en: '{node} crashes while it has it.', zh: '它还在 {node} 上时，{node} 崩溃了。' },
   'caller.crash': { en: 'It is lost in the crash of {node}.', zh: '{node} 崩溃，它随之丢失。' },
   'holder.pause': { en: '{node} freezes while it has it.', zh: '它还在 {node} 上时，{node} 暂停了。' },

@@ -84,6 +84,39 @@ test('a rebalance that an earlier crash has begun is no step of a pause that har
   expect(steps.join()).not.toContain('rebalance');
 });
 
+test('the answer names every partition that changes its leader', async () => {
+  const answer = await answerTo('broker-partitions', ['0.3s crash b1', '77s crash b2', '82s restart b1']);
+  expect(answer).toMatch(/the leadership of orders-0, orders-1 is with b/);
+});
+
+test('requests that are only under way at the end of a recovered run are not said to wait', async () => {
+  const cuts = ['S1-S4', 'S2-S4', 'S3-S4', 'S4-S5', 'S4-C1', 'S4-C2', 'S4-C3'].map((link) => ({ link }));
+  const file = temporaryFile('partition.json', JSON.stringify([{ at: '3s', do: { kind: 'partition', cuts } }]));
+  const { out } = await say(['try', 'paxos-beside-raft', '--with', file]);
+  expect(out).toContain('The outage lasts');
+  expect(out).not.toContain('still waiting');
+});
+
+test('the time until a new leader is that between the instants that run prints', async () => {
+  const file = temporaryFile('crash.json', JSON.stringify([{ at: '1s', do: { kind: 'crash', node: 'S1' } }]));
+  expect((await say(['run', 'paxos-multi', '--with', file])).out).toContain('from 1 s to 1.162 s');
+  expect(await answerTo('paxos-multi', ['1s crash S1'])).toContain('162 ms after the crash');
+});
+
+test('run names a dead broker that only makes messages late, beside the cause of the failures', async () => {
+  const system = `parts:
+  readers: { is: clients, rate: 40/s, calls: cache, timeout: 1s }
+  buyers: { is: clients, rate: 10/s, calls: shop }
+  shop: { is: service, publishes: log }
+  cache: { is: service }
+  log: { is: kafka, brokers: 1 }
+  billing: { is: service, consumes: log }
+events: [{ at: 9s, pause: cache }, { at: 10s, crash: log }]
+until: 20s`;
+  const { out } = await say(['run', temporaryFile('system.yaml', system)]);
+  expect(out).toMatch(/Cause: cache is paused.*\nCause: log is down/);
+});
+
 test('the example for an endpoint is one of its own requests', async () => {
   const text = `
 parts:
@@ -292,13 +325,13 @@ test.each([
     'an answer that nobody reads outweighs a lost copy',
     'application-lost-write',
     ['2095ms pause shop'],
-    /writes began at [^:]*: It waits unread at the frozen shop/,
+    /writes began at [^:]*: The frozen shop does not read it/,
   ],
   [
     'a proposal that takes its usual time is no example of harm',
     'paxos-round',
     ['70ms pause S1'],
-    /proposals began at [^:]*: It waits unread at the frozen S1/,
+    /proposals began at [^:]*: The frozen S1 does not read it/,
   ],
 ])('%s', async (_title, id, actions, answer) => {
   expect(await answerTo(id, actions)).toMatch(answer);
@@ -536,5 +569,5 @@ test('the recovery of the clients is told although an earlier fault keeps a cons
   worker: { is: service, count: 2, consumes: mq/jobs }
 until: 20s`;
   const answer = await answerTo(temporaryFile('system.yaml', system), ['2s pause worker-1', '6s crash db-1']);
-  expect(answer).toMatch(/requests from users fail.* The outage lasts [34]\.?\d* s\.$/);
+  expect(answer).toMatch(/requests from users fail.* For users, the outage lasts [34]\.?\d* s\.$/);
 });

@@ -71,7 +71,9 @@ export const kafkaResult: ResultTeller<State> = (changed, without) => {
     (partition) => before.get(partition) && !now.get(partition),
   );
   if (leaderless.length > 0) return { key: 'answer.partition.none', args: { partitions: leaderless } };
-  const moved = [...now].find(([partition, node]) => node && before.has(partition) && node !== before.get(partition));
-  if (moved) return { key: 'answer.partition.new', args: { partition: moved[0], node: moved[1] } };
+  const moved = [...now].filter(([partition, node]) => node && before.has(partition) && node !== before.get(partition));
+  const nodes = [...new Set(moved.map(([, node]) => node!))];
+  const partitions = moved.map(([partition]) => partition);
+  if (moved.length > 0) return { key: 'answer.partition.new', args: { partitions, nodes } };
   return tellReaders(changed, without) ?? tellReplicas(changed, without);
 };
