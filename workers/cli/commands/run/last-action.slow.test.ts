@@ -103,20 +103,6 @@ test('the time until a new leader is that between the instants that run prints',
   expect(await answerTo('paxos-multi', ['1s crash S1'])).toContain('162 ms after the crash');
 });
 
-test('run names a dead broker that only makes messages late, beside the cause of the failures', async () => {
-  const system = `parts:
-  readers: { is: clients, rate: 40/s, calls: cache, timeout: 1s }
-  buyers: { is: clients, rate: 10/s, calls: shop }
-  shop: { is: service, publishes: log }
-  cache: { is: service }
-  log: { is: kafka, brokers: 1 }
-  billing: { is: service, consumes: log }
-events: [{ at: 9s, pause: cache }, { at: 10s, crash: log }]
-until: 20s`;
-  const { out } = await say(['run', temporaryFile('system.yaml', system)]);
-  expect(out).toMatch(/Cause: cache is paused.*\nCause: log is down/);
-});
-
 test('the example for an endpoint is one of its own requests', async () => {
   const text = `
 parts:

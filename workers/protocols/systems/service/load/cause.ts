@@ -19,8 +19,6 @@ const STANDS_OUT = 0.75;
 
 const OF_OVERLOAD: readonly Charge['reason'][] = ['waiting', 'refusing', 'slow'];
 
-const isStop = (reason: string): reason is 'down' | 'paused' => reason === 'down' || reason === 'paused';
-
 const sum = (charges: readonly Charge[], of: (charge: Charge) => number = weigh): number =>
   charges.reduce((total, each) => total + of(each), 0);
 const weigh = ({ time, failed }: Charge): Nanoseconds => time + failed * FAILURE_WEIGHT;
@@ -142,7 +140,7 @@ function nameHoldUp(ranked: Ranked, parts: readonly Part[], { last, query }: Per
   const nodes = parts.find(({ name }) => name === part)?.nodes ?? [];
   const isStopped = (instance: NodeId): boolean => locator.stopped(instance)?.reason === reason;
   const isPartlyStopped = isStopped(node) && nodes.some((other) => !isStopped(other) && !locator.isOnStandby(other));
-  const hasStopped = isStop(reason);
+  const hasStopped = reason === 'down' || reason === 'paused';
   // `parts` lacks the brokers, but a part's only node has the part's own name.
   const hasSeveral = hasStopped ? node !== part : nodes.length > 1;
   const isOneOfSeveral = isPartlyStopped || (standsOut && hasSeveral);
@@ -165,7 +163,7 @@ function withOriginFirst(places: readonly Ranked[], { first, query }: Period): r
   if (!cause?.isBreak || !to || hasFaultBetween(query.faults, cause.time, to)) return places;
   const from = cause.time;
   const isOrigin = ({ reason, caller, since }: Charge): boolean =>
-    (isStop(reason) || caller !== null) && covers({ from, to: from + DEADLINE_MIN }, since);
+    (reason === 'down' || reason === 'paused' || caller !== null) && covers({ from, to: from + DEADLINE_MIN }, since);
   const origin = places.find(({ charges }) => charges.some(isOrigin));
   if (!origin) return places;
   return [{ ...origin, place: origin.charges.find(isOrigin)! }, ...places.filter((each) => each !== origin)];
@@ -199,8 +197,8 @@ export function listHoldUps(parts: readonly Part[], period: Period, locator: Loc
 }
 
 /**
- * The worst hold-up that has done harm, and then the others that are stopped or have enough failures for an outage. A
- * queue without failures or an outage only shows the limit.
+ * The worst hold-up that has done harm, and then the others with enough failures for an outage. A queue without failures
+ * or an outage only shows the limit.
  */
 export function listCauses(holdUps: readonly Bottleneck[], { first, last, query }: Period): readonly Bottleneck[] {
   const hasOutage = sumOutages(query.report.outages, first.time, last.time) > 0;
@@ -209,5 +207,5 @@ export function listCauses(holdUps: readonly Bottleneck[], { first, last, query 
   if (query.period === 'recent' && !hasOutage && overdue === 0 && recent.onTime === 1) return [];
   const harmful = holdUps.filter((holdUp) => hasOutage || holdUp.failed > 0 || !isQueue(holdUp));
   const distinct = harmful.filter((holdUp) => harmful.find(({ name }) => name === holdUp.name) === holdUp);
-  return distinct.filter(({ failed, reason }, at) => at === 0 || failed >= ALARM || isStop(reason));
+  return distinct.filter(({ failed }, at) => at === 0 || failed >= ALARM);
 }
