@@ -56,7 +56,7 @@ export { assembleRecording } from '../core/contract/assemble-recording.ts';
 export { recordedBranches, recordedNumbers } from '../core/contract/recorded-branches.ts';
 export type * from '../core/contract/follow.ts';
 export { endAtAnswer } from '../core/contract/key-steps.ts';
-export { keptBy } from '../core/contract/source-edits.ts';
+export { keptBy, listDropped } from '../core/contract/source-edits.ts';
 export type { ProtocolDefinition, Self } from '../protocols/algorithms/own/interface.ts';
 
 /** The version of this interface. Raised with every change that an older page or worker would misunderstand. */

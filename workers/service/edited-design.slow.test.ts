@@ -8,7 +8,7 @@ import { readLink, writeLink } from '../io/recordings/share.ts';
 import { applySettings } from '../io/scenarios/settings.ts';
 import { shortFormOf } from '../io/scenarios/short/describe.ts';
 import { catalog, registry } from '../protocols/registry.ts';
-import { keptBy, recordedBranches, type Result, type BranchEdit, type BranchInfo } from './contract.ts';
+import { keptBy, listDropped, recordedBranches, type Result, type BranchEdit, type BranchInfo } from './contract.ts';
 import { createSimulator } from './simulator.ts';
 
 function valueOf<Value>(answer: Result<Value>): Value {
@@ -344,4 +344,15 @@ test('a full list of steps after a changed setting keeps the earlier cut that ca
   const { steps } = (await simulator.keySteps(run, 2))!;
   expect(steps).toHaveLength(7);
   expect(steps[1]!.sentence).toMatchObject({ en: 'Your earlier action: S1 is cut off from the others.' });
+});
+
+test('a fault whose server a setting removes is left out of both runs, so the setting gets no credit for it', async () => {
+  const simulator = createSimulator(catalog);
+  const { run } = valueOf(await simulator.open({ scenario: 'balance-plain-or-weighted' }));
+  await simulator.branch(run, 0, { kind: 'add', at: { time: SECOND, done: 0, order: 0 }, do: crash('S3') });
+  const set = { speeds: [1, 1], weights: [2, 1] };
+  const edited = valueOf(await simulator.branch(run, 1, { kind: 'draw', do: { kind: 'settings', set } }));
+  expect(listDropped(edited).map((each) => each.do)).toEqual([crash('S3')]);
+  const { figures } = valueOf(await simulator.answer(run, edited.branch, { kind: 'without' }))!;
+  expect(figures.find(({ name }) => name === 'failed')?.without ?? 0).toBe(0);
 });

@@ -1,6 +1,6 @@
 import { use, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { keptBy, type BranchAnswer } from '../../../workers/service/contract.ts';
+import { listDropped, type BranchAnswer } from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import { useText } from '../../base/i18n/text.ts';
@@ -81,7 +81,7 @@ function BesideButton({ session, answer: { without }, compareSettings }: Props):
   const compare = async (): Promise<void> => {
     if (without === null) return compareSettings?.();
     const { branches, branch } = session.store.getState();
-    const { dropped = [] } = keptBy(findBranch(branches, branch)?.edit) ?? {};
+    const dropped = listDropped(findBranch(branches, branch)!);
     const { time } = session.player.playhead;
     session.switchBranch(without);
     for (const { id } of dropped) await session.edit({ kind: 'remove', id });

@@ -41,6 +41,7 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
   const followed = useFollowed(focused);
   const { suggestion, text: words } = useStore(runs[0]!.session.store, ({ info }) => info.scenario);
   const question = words[useLanguage()].try;
+  const acted = asked.actedIn.includes(focused) ? focused : asked.actedIn[0];
   const isUnchanged = followed === null && hasNoChange(asked);
   return (
     <section
@@ -55,8 +56,8 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
       ) : (
         <Heading asked={asked} question={question} />
       )}
-      {hasNoChange(asked) ? null : <Actions runs={runs} asked={asked} followed={followed} />}
-      {runs.length === 1 ? <DroppedFaults session={asked.session} /> : null}
+      {hasNoChange(asked) ? null : <Actions runs={runs} asked={asked} followed={followed} acted={acted} />}
+      {runs.length === 1 || acted ? <DroppedFaults session={acted ?? asked.session} /> : null}
       {suggestion && isUnchanged ? <SuggestionButton runs={runs} suggestion={suggestion} /> : null}
       {followed === null && asked.actedIn.length > 0 ? (
         <AnswerInEach runs={runs} actedIn={asked.actedIn} />
@@ -85,10 +86,10 @@ type AskedProps = { readonly runs: readonly RunOnPage[]; readonly asked: Asked }
 type StoryProps = AskedProps & { readonly followed: Followed | null | undefined };
 
 /** The change that is answered, in the list of the user's earlier and later actions. */
-function Actions({ runs, asked, followed }: StoryProps): ReactNode {
-  const { session, isOfPair, actedIn } = asked;
+function Actions({ runs, asked, followed, acted }: StoryProps & { readonly acted: Session | undefined }): ReactNode {
+  const { session, isOfPair } = asked;
   const answer = valueOf(asked.answer);
-  const change = actedIn[0] ? { session: actedIn[0], answer: null, isOfPair: false } : { session, answer, isOfPair };
+  const change = acted ? { session: acted, answer: null, isOfPair: false } : { session, answer, isOfPair };
   // Runs that end in the same action are compared for their settings, under all their actions.
   const comparesSettings = use(CompareContext).pair?.lastDone().length !== 1 && change.isOfPair;
   const hidesEarlier = comparesSettings || answer?.isSuggested === true;

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { keptBy, type BranchAnswer, type BranchId } from '../../../workers/service/contract.ts';
+import { keptBy, listDropped, type BranchAnswer, type BranchId } from '../../../workers/service/contract.ts';
 import { memberChangesIn } from '../../../workers/core/model/members.ts';
 import { changesRun } from '../../../workers/core/model/presentation/suggestion.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
@@ -66,8 +66,11 @@ export function describeChange(
 /** Names the faults that the last edit could not keep, and the new instances that the others spare. */
 export function DroppedFaults({ session }: Pick<Props, 'session'>): ReactNode {
   const text = useText();
-  const kept = useStore(session.store, ({ branches, branch }) => keptBy(findBranch(branches, branch)?.edit));
-  const actions = kept?.dropped.map((each) => actionText(each.do, longNames(session))).join(' · ');
+  const info = useStore(session.store, ({ branches, branch }) => findBranch(branches, branch)!);
+  const kept = keptBy(info.edit);
+  const actions = listDropped(info)
+    .map((each) => actionText(each.do, longNames(session)))
+    .join(' · ');
   const hints = [
     actions && text('answer.dropped', { actions }),
     kept?.spared && text('members.spared', { nodes: kept.spared }),

@@ -32,7 +32,7 @@ export async function performSuggestion(runs: readonly Session[], suggestion: Su
   const { edits, time } = planned.value;
   if (changesRun(suggestion)) for (const run of runs) run.switchBranch(untouchedBranch(run.store.getState()));
   for (const edit of edits) {
-    await session.edit(asOneAction(edit, edits[0]!), suggestion.in !== undefined);
+    await session.edit(asOneAction(edit, edits[0]!), suggestion.in ? [] : undefined);
     // The run between two edits is only an intermediate state, so do not show the effect of a removal in it.
     if (edit.kind === 'remove' && edit !== edits.at(-1)) player.seekTime(time);
   }

@@ -19,7 +19,7 @@ export const texts = {
   'answer.edit.set': '{name} {now}',
   'answer.edit.more': '{count} more',
   'answer.edit.text': 'Edited the scenario',
-  'answer.dropped': 'Left out of both runs, because the target is gone or was edited: {actions}.',
+  'answer.dropped': 'Left out with and without this change, because the target is gone or was edited: {actions}.',
   'answer.beside': 'See both side by side',
   'answer.single': 'See one run',
   'answer.against': '{b} compared with {a}',

@@ -18,7 +18,7 @@ export const texts = {
   'answer.edit.set': '{name} {now}',
   'answer.edit.more': '另有 {count} 处',
   'answer.edit.text': '修改了场景',
-  'answer.dropped': '以下操作的对象已被删除或修改，两次运行都不再执行：{actions}。',
+  'answer.dropped': '以下操作的对象已被删除或修改，比较改动前后时都不再执行：{actions}。',
   'answer.beside': '并排查看两次运行',
   'answer.single': '只看一次运行',
   'answer.against': '{b} 与 {a} 相比',

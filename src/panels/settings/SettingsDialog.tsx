@@ -3,7 +3,6 @@ import { useStore } from 'zustand';
 import type { Result, OpenRequest, Simulator } from '../../../workers/service/contract.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { namingControl } from '../../run/settings/catalogue.ts';
-import { comparedParameters } from '../../run/settings/compared.ts';
 import { capital } from '../../base/i18n/format.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
@@ -21,7 +20,8 @@ import {
   isSame,
   misfitOf,
   defaultFormValues,
-  editsOf,
+  editOf,
+  editsBeside,
   refusedBy,
   requestOf,
   formValuesOf,
@@ -59,7 +59,7 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
   const request = { ...requestOf(scenario, seed, typed), bugs: off };
   const actions = listActionsToKeep(session);
   const canEdit = actions && (letter !== null || actions.length > 0);
-  const edits = canEdit ? editsOf(scenario, request, letter === null ? [] : comparedParameters(scenario)) : null;
+  const edit = canEdit ? editOf(scenario, request) : null;
   const id = useId();
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => show(form.current, refused && `${id}-${refused.parameter}`), [refused, id]);
@@ -73,9 +73,8 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
     const problem = misfitOf(scenario, typed, names) ?? (await tryToOpen(request, session.simulator));
     if (problem) return refuse(problem);
     close();
-    if (!edits) return open(request);
-    if (edits.length === 0) session.player.seekEvent(-1);
-    for (const { edit, alone } of edits) await session.edit(edit, alone);
+    if (edit === 'unchanged') return session.player.seekEvent(-1);
+    return edit ? session.edit(edit, editsBeside(scenario, request)) : open(request);
   };
   const read = async (file: File): Promise<string | null> => {
     const result = await textOf(file, session.simulator);
@@ -137,7 +136,7 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
           {refused ? (
             <ProblemLine problem={hasText(refused.problem.key) ? refused.problem : { key: 'open.failed', args: {} }} />
           ) : null}
-          <p className="muted">{text(edits ? 'parameters.anew.kept' : 'parameters.anew')}</p>
+          <p className="muted">{text(edit ? 'parameters.anew.kept' : 'parameters.anew')}</p>
           {letter === null ? null : <p className="muted">{text(anewInPair, { run: letter })}</p>}
           <div className="dialogacts">
             {differing.length > 1 ? (

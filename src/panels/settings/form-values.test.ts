@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { builtinScenarios } from '../../../workers/protocols/registry.ts';
-import { editsOf, misfitOf, defaultFormValues, refusedBy, requestOf, formValuesOf } from './form-values.ts';
+import { editOf, editsBeside, misfitOf, defaultFormValues, refusedBy, requestOf, formValuesOf } from './form-values.ts';
 
 const unequal = builtinScenarios.find(({ id }) => id === 'balance-unequal')!;
 const set = (name: string, value: string) => ({ ...formValuesOf(unequal), [name]: value });
@@ -13,16 +13,17 @@ describe('what is opened', () => {
   });
 
   test('is no edit of the run unless a value or the seed differs', () => {
-    const editWith = (seed: number) => editsOf(unequal, requestOf(unequal, String(seed), formValuesOf(unequal)));
-    expect(editWith(unequal.seed)).toEqual([]);
-    expect(editWith(unequal.seed + 1)).toMatchObject([{ edit: { do: { seed: unequal.seed + 1 } } }]);
+    const editWith = (seed: number) => editOf(unequal, requestOf(unequal, String(seed), formValuesOf(unequal)));
+    expect(editWith(unequal.seed)).toBe('unchanged');
+    expect(editWith(unequal.seed + 1)).toMatchObject({ do: { seed: unequal.seed + 1 } });
   });
 
-  test('changes a compared setting in one run alone, and any other in both', () => {
-    const edits = editsOf(unequal, { scenario: unequal, set: { policy: 'maglev', rate: 60 } }, ['policy']);
-    expect(edits).toEqual([
-      { edit: { kind: 'draw', do: { kind: 'settings', set: { rate: 60 }, bugs: [] } }, alone: false },
-      { edit: { kind: 'draw', do: { kind: 'settings', set: { policy: 'maglev' } } }, alone: true },
+  test('changes the run beside only in the settings that are not compared', () => {
+    const besideWith = (values: { policy: string; rate?: number }) =>
+      editsBeside(unequal, { scenario: unequal, set: values });
+    expect(besideWith({ policy: 'maglev' })).toEqual([]);
+    expect(besideWith({ policy: 'maglev', rate: 60 })).toEqual([
+      { kind: 'draw', do: { kind: 'settings', set: { rate: 60 }, bugs: [] } },
     ]);
   });
 

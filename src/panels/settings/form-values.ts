@@ -3,6 +3,7 @@ import type { BranchEdit, OpenRequest, Problem } from '../../../workers/service/
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import { misfit } from '../controls/values.ts';
+import { comparedParameters } from '../../run/settings/compared.ts';
 import { parseFieldValue, showValue } from '../../run/settings/values.ts';
 
 /** The fields' texts, by parameter name. */
@@ -44,25 +45,23 @@ export function requestOf(scenario: Scenario, seed: string, typed: FormValues): 
   };
 }
 
-/**
- * A request as edits of the open run, which keep its actions. Null if it restores a rule or sets a trace.
- * @param compared the settings that change in this run `alone`, and not in the one beside it
- */
-export function editsOf(scenario: Scenario, request: OpenRequest, compared: readonly string[] = []) {
+/** A request as an edit of the open run, which keeps its actions. Null if it restores a rule or sets a trace. */
+export function editOf(scenario: Scenario, request: OpenRequest): BranchEdit | 'unchanged' | null {
   const { set = {}, bugs = [], seed = scenario.seed } = request;
   const hasTrace = scenario.parameters.some(({ name, type }) => type === 'trace' && name in set);
   if (hasTrace || scenario.bugs.some((bug) => !bugs.includes(bug))) return null;
   const added = bugs.filter((bug) => !scenario.bugs.includes(bug));
   const reseeded = seed !== scenario.seed && { seed };
-  const own = Object.entries(set).filter(([name]) => compared.includes(name));
+  if (!reseeded && Object.keys(set).length + added.length === 0) return 'unchanged';
+  return { kind: 'draw', do: { kind: 'settings', set, bugs: added, ...reseeded } };
+}
+
+/** What a request changes in the run beside: all but the settings in which the two may differ. */
+export function editsBeside(scenario: Scenario, { set = {}, ...request }: OpenRequest): BranchEdit[] {
+  const compared = comparedParameters(scenario);
   const common = Object.entries(set).filter(([name]) => !compared.includes(name));
-  const edits: { readonly edit: BranchEdit; readonly alone: boolean }[] = [];
-  const add = (values: typeof own, alone: boolean, more = {}): void => {
-    edits.push({ edit: { kind: 'draw', do: { kind: 'settings', set: Object.fromEntries(values), ...more } }, alone });
-  };
-  if (reseeded || common.length + added.length > 0) add(common, false, { bugs: added, ...reseeded });
-  if (own.length > 0) add(own, true);
-  return edits;
+  const edit = editOf(scenario, { ...request, set: Object.fromEntries(common) });
+  return edit && edit !== 'unchanged' ? [edit] : [];
 }
 
 /** The typed values that differ from the scenario as it was opened. */

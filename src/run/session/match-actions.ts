@@ -2,7 +2,7 @@
 import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
 import { isSameAction } from '../../../workers/core/model/same-action.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
-import type { BranchId, Problem } from '../../../workers/service/contract.ts';
+import type { BranchEdit, BranchId, Problem } from '../../../workers/service/contract.ts';
 import { branchWithAncestors, continuesAction, findBranch, placeOf } from '../state/branches.ts';
 import type { OpenSession } from './session.ts';
 
@@ -34,10 +34,16 @@ function readEdit({ run, branch }: ActionBranches[number]) {
   return { edit, subject: edit?.kind === 'add' ? { id: '', ...edit } : undefined };
 }
 
+/** Whether an edit does all that another does. The settings that two runs may differ in change in only one. */
+function includes(edit: BranchEdit | null, other: BranchEdit | null): boolean {
+  const [own, part] = [edit, other].map((each) => each?.kind === 'draw' && each.do.kind === 'settings' && each.do);
+  return own && part ? isSameJson(own, { ...part, set: { ...own.set, ...part.set } }) : isSameJson(edit, other);
+}
+
 function isSameEdit(one: ActionBranches[number], other: ActionBranches[number]): boolean {
   const a = readEdit(one);
   const b = readEdit(other);
-  if (!a.subject || !b.subject) return isSameJson(a.edit, b.edit);
+  if (!a.subject || !b.subject) return includes(a.edit, b.edit) || includes(b.edit, a.edit);
   return a.edit?.kind === b.edit?.kind && isSameAction(a.subject, b.subject);
 }
 

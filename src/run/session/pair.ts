@@ -126,8 +126,8 @@ export class Pair {
   async recognise(): Promise<void> {
     const [first, second] = this.runs;
     this.actions.push(...(await loadMatching()).mergeActions(first, second));
-    // Two runs that end in different actions are compared for that difference.
-    if (this.lastDone().length < 2) this.actionsBefore = this.actions.length;
+    // Two runs that end in different actions are compared for that difference, unless their scenario has paired them.
+    if (this.lastDone().length < 2 && !scenarioOf(first).opening.beside) this.actionsBefore = this.actions.length;
     await this.warnOfDifferences(first, []);
     this.join();
   }
@@ -170,13 +170,13 @@ export class Pair {
     await this.warnOfDifferences(acted, this.listLeftOut({ own, other: repeated, leftOut }));
   }
 
-  /** Applies an edit to `run` and, unless `alone`, its counterpart to the other run. */
-  async edit(run: OpenSession, asked: BranchEdit, alone: boolean): Promise<void> {
+  /** Applies an edit to `run` and the edits `beside`, or else its counterparts, to the other run. */
+  async edit(run: OpenSession, asked: BranchEdit, beside?: readonly BranchEdit[]): Promise<void> {
     const edit = asked.kind === 'add' ? this.withIds([asked])[0]! : asked;
-    const repeated = alone ? null : await this.planEdit(run, edit, placeOf(run).branch);
+    const repeated = beside ? null : await this.planEdit(run, edit, placeOf(run).branch);
     if (!('continues' in edit)) this.actions.push([]);
     await this.perform(run, (each) =>
-      each === run ? each.history.edit(edit) : this.repeat(each, repeated?.edits ?? []),
+      each === run ? each.history.edit(edit) : this.repeat(each, beside ?? repeated!.edits),
     );
     if (repeated) await this.warnOfDifferences(run, this.listLeftOut(repeated));
   }

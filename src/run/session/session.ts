@@ -204,10 +204,10 @@ export class OpenSession implements Session {
     return stop && ((await this.history.continueWith(others)) ?? stop);
   }
 
-  async edit(edit: BranchEdit, alone = false): Promise<void> {
+  async edit(edit: BranchEdit, beside?: readonly BranchEdit[]): Promise<void> {
     if (edit.kind === 'draw' && this.state.previewedFailure) await this.state.previewedFailure.close();
     return this.inTurn(async () =>
-      this.pair ? this.pair.edit(this, edit, alone) : this.go(await this.history.edit(edit)),
+      this.pair ? this.pair.edit(this, edit, beside) : this.go(await this.history.edit(edit)),
     );
   }
 

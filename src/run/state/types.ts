@@ -344,9 +344,9 @@ export interface Session {
   actTogether(actions: readonly Action[]): Promise<void>;
   /**
    * Creates a branch with an edit, and switches to it.
-   * @param alone do not repeat the edit in a side-by-side run
+   * @param beside the edits for a side-by-side run; by default it repeats this one
    */
-  edit(edit: BranchEdit, alone?: boolean): Promise<void>;
+  edit(edit: BranchEdit, beside?: readonly BranchEdit[]): Promise<void>;
   /** Undo switches to the branch before, and redo switches back. The playhead moves to the action undone or redone. */
   undo(): void;
   redo(): void;

@@ -1,7 +1,7 @@
 /** Compares a branch with the same run without its change, or with the run beside it. */
 import type { PreparedAnswer } from '../../analysis/answer/prepared.ts';
 import type { BranchAnswer, BranchEdit, BranchInfo, Compared, Result, RunBranch } from '../contract.ts';
-import { keptBy } from '../../core/contract/source-edits.ts';
+import { listDropped } from '../../core/contract/source-edits.ts';
 import { beginsAgain, changesRun } from '../../core/model/presentation/suggestion.ts';
 import { algorithmCode, type Scenario } from '../../core/model/scenario.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../../core/tape/keyframes.ts';
@@ -38,12 +38,13 @@ export function isExperiment({ info: { edit }, tape }: Branch): boolean {
 }
 
 /** A fault whose target an edit has removed leaves both runs, or the edit would get the credit for its absence. */
-function withoutDropped(tape: Tape, { edit, interventions }: BranchInfo): Tape {
+function withoutDropped(tape: Tape, info: BranchInfo): Tape {
+  const { edit, interventions } = info;
   const isOfMembers = edit?.kind === 'draw' && memberChangesIn(edit.do).length > 0;
   const gone = isOfMembers
     ? tape.setup.interventions.filter(({ id }) => !interventions.some((kept) => kept.id === id))
-    : keptBy(edit)?.dropped;
-  const dropped = new Set(gone?.map(({ id }) => id));
+    : listDropped(info);
+  const dropped = new Set(gone.map(({ id }) => id));
   return dropped.size === 0
     ? tape
     : tape.fork(tape.setup.interventions.filter((each) => !dropped.has(actionIdOf(each))));

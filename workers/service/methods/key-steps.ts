@@ -3,7 +3,6 @@ import { findChangedInstances, findChangedMembers } from '../../analysis/key-ste
 import { findKeySteps } from '../../analysis/key-steps/key-steps.ts';
 import { loadStepsRequest } from '../../analysis/key-steps/request.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
-import { isSameJson } from '../../core/util/canonical.ts';
 import type { KeySteps, RunBeside, RunBranch } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
 import type { Branch, Run } from '../run.ts';
@@ -38,9 +37,7 @@ export async function listKeySteps(
   );
   const isCompared = beside?.isCompared ?? false;
   const members = isCompared ? undefined : findMembers(run, branch, beside !== undefined);
-  const { edit } = branch.info;
-  const isShared = found.every((each) => isSameJson(each.branch.info.edit, edit));
-  const isEdit = isShared && edit?.kind === 'draw' && isExperiment(branch);
+  const isEdit = found.every((each) => each.branch.info.edit?.kind === 'draw' && isExperiment(each.branch));
   const unedited = isEdit ? found.map((each) => each.run.lastFinished(each.run.before(each.branch)!).tape) : undefined;
   const hasNewSettings = isReopened && !beside && !run.before(branch);
   const search = findKeySteps({ ...request, before, members, unedited, hasNewSettings, isCompared });
