@@ -63,7 +63,7 @@ test('a changed cost ends the route that an earlier repair has drawn', async ({ 
   await page.getByText('Cost, latency and loss').click();
   await page.getByRole('textbox', { name: /^Cost/ }).first().fill('9');
   await page.keyboard.press('Enter');
-  await expect(answerCard(page)).toContainText('The cost of a–b is now 9.', WORK);
+  await expect(answerCard(page)).toContainText('The cost of a → b is now 9.', WORK);
   await settle(page);
   await button(page, 'Go to the result').click();
   await expect(link(page, 'a–b')).toHaveAttribute('data-fate', 'old', WORK);

@@ -128,8 +128,9 @@ export function listCandidates(
     if (weight <= 0 || isInCalm(run, happening) || (note?.isTransport && !isNearAction(happening))) continue;
     const counterpart = weight >= STORY_WEIGHT ? counterpartOf(happening) : undefined;
     const isAlwaysNews = source === 'action' || counterpart !== undefined;
-    const against = newsTests.filter((isNews) => isAlwaysNews || (weight >= NEWS_WEIGHT && isNews(happening)));
-    const news = Math.max(against.length, Number(isAlwaysNews));
+    const news = isAlwaysNews
+      ? Math.max(1, newsTests.length)
+      : newsTests.filter((isNews) => weight >= NEWS_WEIGHT && isNews(happening)).length;
     // A healthy run has handshakes too.
     if (news === 0 && note?.isTransport) continue;
     const inResult = countInResult(run, happening, news > 0);

@@ -4,7 +4,7 @@ import type { World } from '../../core/kernel/world.ts';
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
-import type { LinkDirection, LinkId, NodeId } from '../../core/model/topology.ts';
+import { otherEnd, type LinkDirection, type LinkId, type NodeId } from '../../core/model/topology.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
 import { writeSettings } from '../runs/changed-settings.ts';
@@ -46,6 +46,14 @@ function linkChange({ loss, latency, cost, bandwidth }: Partial<LinkDirection>):
   return cost === undefined ? {} : { form: 'cost', value: cost };
 }
 
+/** A link, or one of its directions: `u → x`. */
+function nameWay({ link, from }: { link: LinkId; from?: NodeId }, { nodes, links }: World): string {
+  if (from === undefined) return link;
+  const ends = [from, otherEnd(links.findLast(({ spec }) => spec.id === link)!.spec, from)];
+  const specs = ends.map((end) => nodes.find(({ spec }) => spec.id === end)!.spec);
+  return specs.map(({ name, label }) => name ?? label).join(' → ');
+}
+
 function actionArgs(action: Intervention, { effects }: TapeEvent, world: World): NoteArgs {
   if (action.kind === 'partition') {
     const link = action.cuts.map((cut) => cut.link);
@@ -55,7 +63,7 @@ function actionArgs(action: Intervention, { effects }: TapeEvent, world: World):
   if (action.kind === 'heal') return { link: effects.flatMap((each) => (each.kind === 'link' ? each.link : [])) };
   if (action.kind === 'cut' && action.from !== undefined) return { ...action, form: 'one-way' };
   if (action.kind === 'crash') return { node: action.node, form: action.disk ?? null };
-  if (action.kind === 'set-link') return { link: action.link, ...linkChange(action.set) };
+  if (action.kind === 'set-link') return { link: action.link, way: nameWay(action, world), ...linkChange(action.set) };
   if (action.kind === 'configure') {
     const declared = world.processes.find(({ name }) => name === action.process)?.entry.settings;
     return { node: action.node ?? action.process, set: writeSettings(action.set, declared) };

@@ -14,7 +14,7 @@ import { narrowToMembers, type ChangedMembers } from './changed-members.ts';
 import { isLostToFault } from './happenings.ts';
 import { happensAnyway, hasEqual, occursIn } from './news.ts';
 import { keepOnly, readWithAndWithout, type Action, type ComparedRun } from './reading.ts';
-import { asEarlierAction, asScripted, asUsual, changesNothing, isIgnored, usuallyAt } from './sentences.ts';
+import { asEarlierAction, asInRunB, asScripted, asUsual, changesNothing, isIgnored, usuallyAt } from './sentences.ts';
 import { makeSteps, type Chosen } from './step.ts';
 import { fillIn, valuesIn, type Worded } from './wording.ts';
 
@@ -139,19 +139,33 @@ function tellRun(best: readonly Candidate[], compared: ComparedRun, changesNoSte
   return makeSteps(chosen, run.happenings, setup, wording.labels ?? {});
 }
 
+/** A step's sentence without its numbers, except those that name its nodes. */
 const withoutNumbers = ({ sentence, nodes }: KeyStep): string =>
-  JSON.stringify('en' in sentence ? sentence.en : sentence).replaceAll(/(?<![\w-])[\d.,]+/g, '') + nodes.join();
+  JSON.stringify('en' in sentence ? sentence.en : sentence).replaceAll(/(?<![\w-])\d[\d.,]*/g, (number) =>
+    nodes.includes(number) ? number : '',
+  );
+
+/** A step of run A, with the like step of run B before its reason. */
+function withLike(step: KeyStep, { sentence }: KeyStep): KeyStep {
+  const { reason } = step;
+  if (!('en' in sentence) || (reason && !('en' in reason))) return step;
+  return { ...step, reason: asInRunB(sentence, reason) };
+}
 
 /** Merges the steps of runs A and B. A shared step is told once; after an action, also if only a number differs. */
 function joinRuns([a = [], b]: readonly (readonly KeyStep[])[], hasAction: boolean): KeyStep[] {
   if (!b) return [...a];
   const isIn = (steps: readonly KeyStep[], { last, sentence, reason }: KeyStep): boolean =>
     steps.some((other) => isSameJson([last.time, sentence, reason], [other.last.time, other.sentence, other.reason]));
-  const isRepeated = (step: KeyStep): boolean => hasAction && a.map(withoutNumbers).includes(withoutNumbers(step));
-  return [
-    ...a.map((step): KeyStep => ({ ...step, run: isIn(b, step) ? null : 'A' })),
-    ...b.filter((step) => !isIn(a, step) && !isRepeated(step)).map((step): KeyStep => ({ ...step, run: 'B' })),
-  ];
+  const findLike = (steps: readonly KeyStep[], step: KeyStep) =>
+    steps.find((other) => hasAction && withoutNumbers(other) === withoutNumbers(step));
+  const ofA = a.map((step): KeyStep => {
+    if (isIn(b, step)) return { ...step, run: null };
+    const like = findLike(b, step);
+    return { ...(like ? withLike(step, like) : step), run: 'A' };
+  });
+  const onlyInB = b.filter((step) => !isIn(a, step) && !findLike(a, step));
+  return [...ofA, ...onlyInB.map((step): KeyStep => ({ ...step, run: 'B' }))];
 }
 
 /** @param actions one for each run, if the period begins with a user's action */

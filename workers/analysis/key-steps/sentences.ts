@@ -38,6 +38,10 @@ export function asUsual({ en, zh }: InEachLanguage): InEachLanguage {
   return { en: `Without the action: ${en}`, zh: `没有这个操作时：${zh}` };
 }
 
+export function asInRunB({ en, zh }: InEachLanguage, reason: InEachLanguage | null): InEachLanguage {
+  return { en: `In run B: ${en} ${reason?.en ?? ''}`.trim(), zh: `运行 B：${zh}${reason?.zh ?? ''}` };
+}
+
 export function usuallyAt(time: Nanoseconds): InEachLanguage {
   const shown = formatFigure('Ms', time / MILLISECOND);
   return { en: `Without the action, this happens at ${shown}.`, zh: `没有这个操作时，这一步发生在 ${shown}。` };
@@ -71,14 +75,11 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
     '暂停期间收到的消息会先得到处理。',
   ),
   'action.set-clock': say('The clock of {node} is changed.', '{node} 的时钟被调整。'),
-  'action.set-link': say('The settings of {link+} change.', '{link+} 的链路参数改变。'),
-  'action.set-link_loss': say('The packet loss on {link+} is now {value}%.', '{link+} 的丢包率变为 {value}%。'),
-  'action.set-link_latency': say('The latency of {link+} is now {value} ms.', '{link+} 的时延变为 {value} ms。'),
-  'action.set-link_bandwidth': say(
-    'The bandwidth of {link+} is now {value} kb/s.',
-    '{link+} 的带宽变为 {value} kb/s。',
-  ),
-  'action.set-link_cost': say('The cost of {link+} is now {value}.', '{link+} 的代价变为 {value}。'),
+  'action.set-link': say('The settings of {way+} change.', '{way+} 的链路参数改变。'),
+  'action.set-link_loss': say('The packet loss on {way+} is now {value}%.', '{way+} 的丢包率变为 {value}%。'),
+  'action.set-link_latency': say('The latency of {way+} is now {value} ms.', '{way+} 的时延变为 {value} ms。'),
+  'action.set-link_bandwidth': say('The bandwidth of {way+} is now {value} kb/s.', '{way+} 的带宽变为 {value} kb/s。'),
+  'action.set-link_cost': say('The cost of {way+} is now {value}.', '{way+} 的代价变为 {value}。'),
   'action.configure': say('{node+} {node+:is|are} set to {set}.', '{node+} 的设置改为 {set}。'),
   'action.request': say('{node+} {node+:gets|get} a request.', '{node+} 收到一个请求。'),
   'action.add-node': say('A node is added.', '新增一个节点。'),

@@ -67,6 +67,7 @@ export const keySteps: FamilySteps = {
       'A request has to wait at {node}, in a queue of {waiting}.',
       '请求在 {node} 排队，队列长度为 {waiting}。',
     ),
+    'balance.fail_error': say('A request fails with the status {status}.', '一个请求失败，状态码 {status}。'),
     'balance.ready': say(
       '{target+} {target+:is|are} ready for requests.',
       '{target+} 启动完毕，可以接收请求。',

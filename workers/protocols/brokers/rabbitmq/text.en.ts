@@ -64,7 +64,7 @@ export const texts = {
   'rabbitmq.recover.why': '<v>recovered</v>= <b>{messages}</b>',
   'rabbitmq.stop.sentence': '<n>{node}</n> shuts down: it closes its connections, so that the programs notice at once.',
   'rabbitmq.stop.why': '<v>connections</v>= <b>{connections}</b>, closed with 320 CONNECTION_FORCED',
-  'rabbitmq.node-down.sentence': '<n>{node}</n> has lost its connection to the broker <n>{from}</n>.',
+  'rabbitmq.node-down.sentence': '<n>{node}</n> now counts the broker <n>{from}</n> as down.',
   'rabbitmq.node-down.sentence_home':
     '<n>{node}</n> has lost <n>{from}</n>, and with it the classic queues that live there: <b>{queues}</b>',
   'rabbitmq.cancelled.sentence':

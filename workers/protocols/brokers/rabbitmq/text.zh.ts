@@ -51,7 +51,7 @@ export const texts = {
   'rabbitmq.recover.why': '<v>恢复的消息</v>= <b>{messages}</b>',
   'rabbitmq.stop.sentence': '<n>{node}</n> 正常关闭：先断开所有连接，让程序立刻知道。',
   'rabbitmq.stop.why': '<v>连接</v>= <b>{connections}</b>，以 320 CONNECTION_FORCED 关闭',
-  'rabbitmq.node-down.sentence': '<n>{node}</n> 与集群节点 <n>{from}</n> 失去联系。',
+  'rabbitmq.node-down.sentence': '<n>{node}</n> 判定集群节点 <n>{from}</n> 已下线。',
   'rabbitmq.node-down.sentence_home':
     '<n>{node}</n> 与 <n>{from}</n> 失去联系，位于该节点的经典队列随之不可用：<b>{queues}</b>',
   'rabbitmq.cancelled.sentence': '队列所在的节点不可用，<n>{from}</n> 取消了 <n>{node}</n> 的订阅。',
