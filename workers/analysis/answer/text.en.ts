@@ -55,7 +55,7 @@ export const texts = {
   'answer.replicas.equal': 'The {count} running replicas end with the same data.',
   'answer.replicas.differ': 'The replicas end with <b>different data</b>.',
   'answer.partition.none': '<b>No running broker</b> leads {partitions}.',
-  'answer.partition.new': 'In the end, the leadership of {partitions} is with <n>{nodes}</n>.',
+  'answer.partition.new': 'In the end, <n>{nodes}</n> {count:leads|lead} {partitions}.',
   'answer.partition.same': 'The partitions end with the same leaders.',
   'answer.partition.in-sync': 'The partitions end with <b>{now}</b> in-sync replicas in all instead of {before}.',
   'answer.reader.waiting':
@@ -125,6 +125,7 @@ export const texts = {
   'answer.work.pending': 'The number of {work} still waiting is <b>{now}</b> instead of {before}.',
   'answer.work.chance': 'The mean delay differs, but in so short a run that may be chance.',
   'answer.work.late': '{now} {now:waits|wait} too long, against {before} without the change.',
+  'answer.work.turned-up': '{count} of the {work} that seemed lost before the change {count:is|are} done after all.',
   'answer.work.gone': '<b>No</b> {work} {harm}, instead of {before}.',
   'answer.work.offered': 'The number of new {work} goes from {before} to <b>{now}</b>.',
   'answer.work.more': '<b>{percent}% more</b> {work} are sent.',

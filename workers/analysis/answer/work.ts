@@ -1,5 +1,11 @@
 /** Tells the weightiest finding about the work of two runs, with its figures. */
-import { groupKinds, type Finding, type GroupCounts, type UnitsRecord } from '../../core/contract/effect.ts';
+import {
+  groupKinds,
+  type Finding,
+  type GroupCounts,
+  type RunRecord,
+  type UnitsRecord,
+} from '../../core/contract/effect.ts';
 import { percentile } from '../../core/model/histogram.ts';
 import {
   formatFigure,
@@ -256,6 +262,17 @@ function tellLate({ kind, without, with: { late } }: Finding, { args }: AnswerSe
   return [{ key: 'answer.work.late', args: { now: formatCount(late), before: formatCount(without.late) } }];
 }
 
+/** Failures from before the change are in its counts only if it undoes them, which nobody would guess. */
+function tellTurnedUp(usual: RunRecord, changed: RunRecord, { group }: Finding, findings: readonly Finding[]) {
+  const count = (findGroup(changed, group)?.turnedUp ?? 0) - (findGroup(usual, group)?.turnedUp ?? 0);
+  const sentence: AnswerSentence = {
+    key: 'answer.work.turned-up',
+    args: { count },
+    words: { work: nameWork(group, findings) },
+  };
+  return count > 0 ? [sentence] : [];
+}
+
 function compareWork(runs: TwoRuns, found: readonly Finding[]): Told {
   const [usual, changed] = readWork(runs);
   const unitsOf: UnitsOf = (group) => [
@@ -283,7 +300,13 @@ function compareWork(runs: TwoRuns, found: readonly Finding[]): Told {
   const own = others.length > 0 ? [figureOf(told, findings)] : listFigures(told, findings, showsDelay, unitsOf);
   const needsHeading = own.some(({ label }) => !label) && findings.some((each) => each.group.name !== told.group.name);
   return {
-    sentences: [sentence, ...tellLate(told, sentence), ...doubt, ...recovery],
+    sentences: [
+      sentence,
+      ...tellLate(told, sentence),
+      ...tellTurnedUp(usual, changed, told, findings),
+      ...doubt,
+      ...recovery,
+    ],
     figures: [...own, ...others],
     group: needsHeading ? told.group.name : '',
     harm: longest?.harm ?? findHarm(told, sentence),

@@ -86,7 +86,7 @@ test('a rebalance that an earlier crash has begun is no step of a pause that har
 
 test('the answer names every partition that changes its leader', async () => {
   const answer = await answerTo('broker-partitions', ['0.3s crash b1', '77s crash b2', '82s restart b1']);
-  expect(answer).toMatch(/the leadership of orders-0, orders-1 is with b/);
+  expect(answer).toMatch(/b\d leads? orders-0, orders-1\./);
 });
 
 test('requests that are only under way at the end of a recovered run are not said to wait', async () => {
@@ -101,6 +101,18 @@ test('the time until a new leader is that between the instants that run prints',
   const file = temporaryFile('crash.json', JSON.stringify([{ at: '1s', do: { kind: 'crash', node: 'S1' } }]));
   expect((await say(['run', 'paxos-multi', '--with', file])).out).toContain('from 1 s to 1.162 s');
   expect(await answerTo('paxos-multi', ['1s crash S1'])).toContain('162 ms after the crash');
+});
+
+test('writes that a later election decides after all are told as earlier ones', async () => {
+  const answer = await answerTo('paxos-multi', ['0.5s pause S1', '1.625s resume S1', '5s crash S3']);
+  expect(answer).toContain('4 of the writes that seemed lost before the change are done after all.');
+});
+
+test('a cost of one direction is told as that', async () => {
+  const action = { kind: 'set-link', link: 'DNVR-KSCY', from: 'KSCY', set: { cost: 9000 } };
+  const file = temporaryFile('cost.json', JSON.stringify([{ at: '11s', do: action }]));
+  const { out } = await say(['try', 'routing-abilene', '--with', file]);
+  expect(out).toContain('The cost of Kansas City → Denver is now 9000.');
 });
 
 test('the example for an endpoint is one of its own requests', async () => {
