@@ -1,5 +1,5 @@
 /** The marks in a system's diagram: each part's worst failure, or the open failure with its path to the users. */
-import { findWorstAt, severityOf, sortOut } from '../../../workers/analysis/weak-spots/report/ranking.ts';
+import { findWorst, findWorstAt, severityOf, sortOut } from '../../../workers/analysis/weak-spots/report/ranking.ts';
 import { rowOf } from '../../../workers/analysis/weak-spots/report/rows.ts';
 import type { Language, Sentences } from '../../../workers/analysis/weak-spots/report/sentences.ts';
 import { findCost } from '../../../workers/analysis/weak-spots/report/shares.ts';
@@ -9,7 +9,8 @@ import { isOnPath, type Mark, type Marks } from '../../stage/editor/system/marks
 
 export function findWorstOfPart(spots: readonly Spot[], part: string, nodes: readonly string[]): Spot | undefined {
   const ofWhole = spots.filter(({ kind, target }) => kind === 'part' && target === part);
-  return [findWorstAt(spots, 'node', nodes) ?? [], ofWhole].flat().sort((a, b) => severityOf(b) - severityOf(a))[0];
+  const own = [findWorstAt(spots, 'node', nodes) ?? [], ofWhole].flat();
+  return findWorst(own) ?? own[0];
 }
 
 function noteOn(part: string, spots: readonly Spot[]): string | undefined {

@@ -66,11 +66,11 @@ export function findWorst(ranked: readonly Spot[]): Spot | undefined {
   return sortOut(ranked).harmful.sort((a, b) => gravityOf(b) - gravityOf(a) || standingOf(b) - standingOf(a))[0];
 }
 
-/** The most severe failure of any of these nodes or links, or of their equivalents. */
+/** The worst failure of any of these nodes or links, or of their equivalents. */
 export function findWorstAt(ranked: readonly Spot[], kind: 'node' | 'link', ids: readonly string[]): Spot | undefined {
   const isOfKind = (spot: Spot): boolean => (spot.kind === 'leader' ? 'node' : spot.kind) === kind;
   const here = ranked.filter((spot) => isOfKind(spot) && [spot.target, ...spot.alike].some((id) => ids.includes(id)));
-  return here.toSorted((a, b) => severityOf(b) - severityOf(a))[0];
+  return findWorst(here) ?? here[0];
 }
 
 export function failsCheck({ missed, violation, accepted }: Spot): boolean {
