@@ -1,12 +1,13 @@
 /** Tells whether the harm of a change is over at the end of the runs. */
 import type { Finding } from '../../core/contract/effect.ts';
-import type { WorkReport } from '../../core/model/headline.ts';
+import type { RunOutage, WorkReport } from '../../core/model/headline.ts';
 import type { AnswerSentence } from '../../core/model/presentation/answer.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { mergeOutages, sumOutagesOnClock } from '../../core/model/work/outages.ts';
-import { countBad, isUnserved } from '../runs/effect/effect.ts';
+import { countBad, isNotable, isUnserved } from '../runs/effect/effect.ts';
 import { formatDelay } from '../runs/effect/words.ts';
 import { CALM, findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
+import type { RunWatch } from './run-watch.ts';
 import type { TwoRuns } from './two-runs.ts';
 
 type Reports = readonly [usual: WorkReport, changed: WorkReport];
@@ -23,9 +24,22 @@ function listOthersStuck({ without, until }: TwoRuns, told: Finding | undefined)
   return !told?.group.name || stuck.includes(told.group.name) ? [] : stuck;
 }
 
+/** Whether two runs have about the same outage, and both get over it. */
+function areAlike(a: RunOutage, b: RunOutage): boolean {
+  if (a.to === null || b.to === null) return false;
+  const inBoth = Math.min(a.to, b.to) - Math.max(a.from, b.from);
+  return !isNotable(inBoth, Math.max(a.to, b.to) - Math.min(a.from, b.from));
+}
+
+/** The reports without the groups that are `leftOut`, and without the outages that come and go in both runs. */
 function readReports({ without, with: changed, until }: TwoRuns, leftOut: readonly string[]): Reports {
-  const [usual, report] = [without.report(until), changed.report(until)];
-  return leftOut.length === 0 ? [usual, report] : [withoutGroups(usual, leftOut), withoutGroups(report, leftOut)];
+  const read = (run: RunWatch) => (leftOut.length > 0 ? withoutGroups(run.report(until), leftOut) : run.report(until));
+  const withoutShared = (own: WorkReport, other: WorkReport): WorkReport => ({
+    ...own,
+    outages: own.outages.filter((outage) => !other.outages.some((each) => areAlike(outage, each))),
+  });
+  const [usual, report] = [read(without), read(changed)];
+  return [withoutShared(usual, report), withoutShared(report, usual)];
 }
 
 /** Whether work still waits, fails or stays away at the end. That denies a recovery, even without an outage. */

@@ -115,6 +115,27 @@ test('a cost of one direction is told as that', async () => {
   expect(out).toContain('The cost of Kansas City → Denver is now 9000.');
 });
 
+const SPIKE = `parts:
+  fans:
+    is: clients
+    rate: [{ at: 9s, rate: 20/s }, { at: 9s, rate: 90/s }, { at: 12s, rate: 90/s }, { at: 12s, rate: 20/s }]
+    calls: site
+  site: { is: service, workers: 1, steps: [{ work: 20ms }, db, { call: audit, async: true }] }
+  db: { is: database, count: 2, failover: 4s, work: 1ms }
+  audit: { is: service, work: 5ms }
+until: 25s`;
+
+test('an outage that the run has anyway is not the outage of a crash', async () => {
+  const answer = await answerTo(temporaryFile('spike.yaml', SPIKE), ['3s crash audit']);
+  expect(answer).toMatch(/requests to audit are dropped/);
+  expect(answer).not.toMatch(/outage/);
+});
+
+test('an outage that the run has anyway does not add to that of a crash', async () => {
+  const answer = await answerTo(temporaryFile('spike.yaml', SPIKE), ['3s crash db-1']);
+  expect(answer).toMatch(/The outage lasts 4\.\d+ s\./);
+});
+
 test('the example for an endpoint is one of its own requests', async () => {
   const text = `
 parts:
