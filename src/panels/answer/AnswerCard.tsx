@@ -137,10 +137,15 @@ function Story({ session: focused, followed, runs, asked, compareSettings }: Sto
       followed={null}
       footer={footer}
     >
-      {isOfPair && value && !value.written ? <RunLabel session={session} /> : null}
+      <AnsweredRun asked={asked} />
       <Paragraph session={session} answer={answer} />
     </KeyStepList>
   );
+}
+
+/** The general sentences about two runs speak of B, and of A as the run without the change. */
+function AnsweredRun({ asked: { session, answer, isOfPair } }: { readonly asked: Asked }): ReactNode {
+  return isOfPair && valueOf(answer)?.written === null ? <RunLabel session={session} /> : null;
 }
 
 type InEachProps = { readonly runs: readonly RunOnPage[]; readonly actedIn: readonly Session[] };

@@ -37,9 +37,8 @@ export function markParts(
       const spot = findWorstOfPart(risks, part, nodes);
       const worst = { ...markOf(spot), note: noteOn(part, spots) };
       // Without its condition, a figure would read as the part's own at the playhead.
-      if (!open && worst.figure)
-        return { ...worst, note: translate('design.note.if', { failure: sentences.failure(spot!) }) };
-      if (!open) return worst;
+      const condition = spot && worst.figure && translate('design.note.if', { failure: sentences.failure(spot) });
+      if (!open) return { ...worst, note: condition || worst.note };
       if (failed.includes(part) && (open.kind === 'part' || nodes.includes(open.target))) {
         const isOne = open.kind !== 'part' && nodes.length > 1;
         const fault = translate(`design.fault.${open.fault}`);

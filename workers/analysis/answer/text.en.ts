@@ -55,7 +55,7 @@ export const texts = {
   'answer.replicas.equal': 'The {count} running replicas end with the same data.',
   'answer.replicas.differ': 'The replicas end with <b>different data</b>.',
   'answer.partition.none': '<b>No running broker</b> leads {partitions}.',
-  'answer.partition.new': 'In the end, <n>{nodes}</n> {count:leads|lead} {partitions}.',
+  'answer.partition.new': 'Leadership of {partitions} ends up with <n>{nodes}</n>.',
   'answer.partition.same': 'The partitions end with the same leaders.',
   'answer.partition.in-sync': 'The partitions end with <b>{now}</b> in-sync replicas in all instead of {before}.',
   'answer.reader.waiting':

@@ -86,7 +86,7 @@ test('a rebalance that an earlier crash has begun is no step of a pause that har
 
 test('the answer names every partition that changes its leader', async () => {
   const answer = await answerTo('broker-partitions', ['0.3s crash b1', '77s crash b2', '82s restart b1']);
-  expect(answer).toMatch(/b\d leads? orders-0, orders-1\./);
+  expect(answer).toMatch(/Leadership of orders-0, orders-1 ends up with b/);
 });
 
 test('requests that are only under way at the end of a recovered run are not said to wait', async () => {

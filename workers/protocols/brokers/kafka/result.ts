@@ -74,6 +74,6 @@ export const kafkaResult: ResultTeller<State> = (changed, without) => {
   const moved = [...now].filter(([partition, node]) => node && before.has(partition) && node !== before.get(partition));
   const nodes = [...new Set(moved.map(([, node]) => node!))];
   const partitions = moved.map(([partition]) => partition);
-  if (moved.length > 0) return { key: 'answer.partition.new', args: { partitions, nodes, count: nodes.length } };
+  if (moved.length > 0) return { key: 'answer.partition.new', args: { partitions, nodes } };
   return tellReaders(changed, without) ?? tellReplicas(changed, without);
 };
