@@ -507,7 +507,7 @@ test('a request is followed although an earlier action lies later in the run', a
 test('a recovery that waits for a repair is not blamed on the elections that fail meanwhile', async () => {
   const { act, cause } = await open('paxos-failover');
   await act(1126, { kind: 'pause', node: 'S3' });
-  expect(await cause()).toMatch(/frozen S3. Meanwhile no leader has a majority.$/);
+  expect(await cause()).toMatch(/frozen S3 does not read it. Meanwhile no leader has a majority.$/);
 });
 
 test('a try that is repeated is one step', async () => {
@@ -719,7 +719,7 @@ test('the example of requests that wait too long is one of them, and none that i
   await act(980, { kind: 'cut', link: 'LB-S1' });
   await act(10_000, { kind: 'restore', link: 'LB-S1' });
   await act(15_000, { kind: 'pause', node: 'C2' });
-  expect(await cause()).toContain('unread at the frozen C2');
+  expect(await cause()).toContain('The frozen C2 does not read it');
 });
 
 test('an answer that calls a write overdue is not shown before the write’s deadline', async () => {
