@@ -178,7 +178,7 @@ export class Pair {
     await this.perform(run, (each) =>
       each === run ? each.history.edit(edit) : this.repeat(each, beside ?? repeated!.edits),
     );
-    if (repeated) await this.warnOfDifferences(run, this.listLeftOut(repeated));
+    await this.warnOfDifferences(run, repeated ? this.listLeftOut(repeated) : []);
   }
 
   /** Undoes the latest action, or redoes the one that was undone last, in every run that has the action. */
