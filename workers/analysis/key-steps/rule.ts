@@ -145,7 +145,7 @@ const withoutNumbers = ({ sentence, nodes }: KeyStep): string =>
     nodes.includes(number) ? number : '',
   );
 
-/** A step of run A, with the like step of run B before its reason. */
+/** A step of run A, with the like step of run B after its reason. */
 function withLike(step: KeyStep, { sentence }: KeyStep): KeyStep {
   const { reason } = step;
   if (!('en' in sentence) || (reason && !('en' in reason))) return step;

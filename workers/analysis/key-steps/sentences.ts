@@ -39,7 +39,7 @@ export function asUsual({ en, zh }: InEachLanguage): InEachLanguage {
 }
 
 export function asInRunB({ en, zh }: InEachLanguage, reason: InEachLanguage | null): InEachLanguage {
-  return { en: `In run B: ${en} ${reason?.en ?? ''}`.trim(), zh: `运行 B：${zh}${reason?.zh ?? ''}` };
+  return { en: `${reason?.en ?? ''} In run B: ${en}`.trim(), zh: `${reason?.zh ?? ''}运行 B：${zh}` };
 }
 
 export function usuallyAt(time: Nanoseconds): InEachLanguage {
