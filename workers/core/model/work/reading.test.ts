@@ -151,3 +151,11 @@ test('a client that backs off and fails again is in the same outage', () => {
   const failures = Array.from({ length: 10 }, (_, at) => request(10 * at, 'fail')).flat();
   expect(readAfter([...failures, ...request(9000, 'fail')], 9010).outages).toMatchObject([{ to: null }]);
 });
+
+test('while some requests hang, the recent p99 is at least the longest wait, and only their increase counts', () => {
+  const hang = (atMs: number): Step => [atMs, (work) => work.request(`hung ${atMs}`)];
+  const steps = Array.from({ length: 60 }, (_, at) => [hang(100 * at + 10), ...request(100 * at + 50)]).flat();
+  const { recent } = readAfter(steps, 6000);
+  const measured = measureWork([recent], { from: 5 * SECOND, to: 6 * SECOND });
+  expect(measured).toMatchObject({ done: 10, overdue: 10, delayP99Ms: 5990 });
+});

@@ -12,7 +12,7 @@ import {
   type AccountRules,
   type Agreement,
 } from './account.ts';
-import { DEADLINE_MIN, deadlineOf, isOverdue, judge, type Units } from './judge.ts';
+import { DEADLINE_MIN, deadlineOf, judge, type Units } from './judge.ts';
 import { outcomesSince, type Outcomes, type WorkCounts } from './measure.ts';
 import { causeOf, periodsOf, type RunOutage } from './outages.ts';
 import type { GroupOutage, Span } from './score.ts';
@@ -22,6 +22,7 @@ import { noTotals, SLOTS, windowIndex, windowStart, type Tally, type Totals, typ
 /**
  * One group of clients or consumers, over the `whole` run and the `recent` period. Of the overdue units, `recent` has
  * the increase: a backlog of many seconds would outnumber its answers, and each unit would count again when it ends.
+ * Those that have waited longest stand for it.
  */
 export type GroupReading = {
   readonly name: string;
@@ -102,6 +103,15 @@ function splitLateUnits({ firstAt, lastAt, failed, late }: GroupOutage, open: re
   return { failed, late: late - overdue, overdue };
 }
 
+/** How long each overdue unit has waited, the longest first. */
+function listOverdueWaits(open: readonly Open[], time: Nanoseconds): Nanoseconds[] {
+  const waits: Nanoseconds[] = [];
+  for (const { since, count, overdueAt } of open) {
+    if (overdueAt < time) for (let unit = 0; unit < count; unit++) waits.push(time - since);
+  }
+  return waits.sort((a, b) => b - a);
+}
+
 /** How many more units are overdue than at a period's start. */
 function countIncrease(tally: Tally, overdue: number, before: TotalsBefore = { ...noTotals, overdue: 0 }): number {
   const countOpen = ({ offered, done, failed }: Totals): number => offered - done - failed;
@@ -116,21 +126,13 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
   const { offered, done, late, failed, delays, history } = tally;
   const { outages, otherwise, overdueAt } = judge(history, units, time);
   const open = units.map((each) => ({ since: each.since, count: each.count, overdueAt: overdueAt(each) }));
-  const waitsOf = (isCounted: (each: Units) => boolean): Nanoseconds[] => {
-    const waits: Nanoseconds[] = [];
-    for (const each of units) {
-      if (isCounted(each)) for (let unit = 0; unit < each.count; unit++) waits.push(time - each.since);
-    }
-    return waits;
-  };
   const withOverdue = (waits: readonly Nanoseconds[]): Outcomes => {
     const overdue = waits.length;
     return { offered, done, late, failed, delays, waits, overdue, pending: offered - done - failed - overdue };
   };
-  const whole = withOverdue(waitsOf((each) => overdueAt(each) < time));
-  const newWaits = waitsOf((each) => overdueAt(each) < time && !isOverdue(history, each, period.from));
+  const whole = withOverdue(listOverdueWaits(open, time));
   const recent = outcomesSince(before, {
-    ...withOverdue(newWaits.sort((a, b) => b - a).slice(0, countIncrease(tally, whole.overdue, period.before))),
+    ...withOverdue(whole.waits.slice(0, countIncrease(tally, whole.overdue, period.before))),
     delays: { ...delays, max: period.max },
   });
   // A queue fills long before a unit goes bad, so an intervention is sought as far back as a slow unit's own deadline.
