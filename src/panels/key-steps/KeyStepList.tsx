@@ -124,7 +124,8 @@ function Stepper({ controls, isFirst, isLast }: StepperProps): ReactNode {
 /** `isDated`: the stage shows a later moment than the step, which would otherwise be taken for the present. */
 type SentenceProps = { readonly session: Session; readonly step: KeyStep; readonly isDated?: boolean };
 
-function Sentence({ session, step: { run, sentence, reason, last }, isDated }: SentenceProps): ReactNode {
+function Sentence({ session, step, isDated }: SentenceProps): ReactNode {
+  const { run, sentence, reason, last, inRunB } = step;
   const text = useText();
   const names = longNames(useRuns(session).find(({ letter }) => letter === run)?.session ?? session);
   return (
@@ -137,6 +138,11 @@ function Sentence({ session, step: { run, sentence, reason, last }, isDated }: S
       {keepUnits(keyStepText(sentence, names))}{' '}
       {isDated ? <span className="hint">{text('key-steps.at', { time: shortInstant(last.time) })}</span> : null}
       <small>{keepUnits(keyStepText(reason, names))}</small>
+      {inRunB ? (
+        <small>
+          <Sentence session={session} step={inRunB} isDated={inRunB.last.time !== last.time} />
+        </small>
+      ) : null}
     </span>
   );
 }

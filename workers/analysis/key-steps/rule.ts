@@ -14,7 +14,7 @@ import { narrowToMembers, type ChangedMembers } from './changed-members.ts';
 import { isLostToFault } from './happenings.ts';
 import { happensAnyway, hasEqual, occursIn } from './news.ts';
 import { keepOnly, readWithAndWithout, type Action, type ComparedRun } from './reading.ts';
-import { asEarlierAction, asInRunB, asScripted, asUsual, changesNothing, isIgnored, usuallyAt } from './sentences.ts';
+import { asEarlierAction, asScripted, asUsual, changesNothing, isIgnored, usuallyAt } from './sentences.ts';
 import { makeSteps, type Chosen } from './step.ts';
 import { fillIn, valuesIn, type Worded } from './wording.ts';
 
@@ -145,13 +145,6 @@ const withoutNumbers = ({ sentence, nodes }: KeyStep): string =>
     nodes.includes(number) ? number : '',
   );
 
-/** A step of run A, with the like step of run B after its reason. */
-function withLike(step: KeyStep, { sentence }: KeyStep): KeyStep {
-  const { reason } = step;
-  if (!('en' in sentence) || (reason && !('en' in reason))) return step;
-  return { ...step, reason: asInRunB(sentence, reason) };
-}
-
 /** Merges the steps of runs A and B. A shared step is told once; after an action, also if only a number differs. */
 function joinRuns([a = [], b]: readonly (readonly KeyStep[])[], hasAction: boolean): KeyStep[] {
   if (!b) return [...a];
@@ -161,8 +154,8 @@ function joinRuns([a = [], b]: readonly (readonly KeyStep[])[], hasAction: boole
     steps.find((other) => hasAction && withoutNumbers(other) === withoutNumbers(step));
   const ofA = a.map((step): KeyStep => {
     if (isIn(b, step)) return { ...step, run: null };
-    const like = findLike(b, step);
-    return { ...(like ? withLike(step, like) : step), run: 'A' };
+    const inRunB = findLike(b, step);
+    return { ...step, run: 'A', ...(inRunB && { inRunB: { ...inRunB, run: 'B' } }) };
   });
   const onlyInB = b.filter((step) => !isIn(a, step) && !findLike(a, step));
   return [...ofA, ...onlyInB.map((step): KeyStep => ({ ...step, run: 'B' }))];

@@ -38,10 +38,6 @@ export function asUsual({ en, zh }: InEachLanguage): InEachLanguage {
   return { en: `Without the action: ${en}`, zh: `没有这个操作时：${zh}` };
 }
 
-export function asInRunB({ en, zh }: InEachLanguage, reason: InEachLanguage | null): InEachLanguage {
-  return { en: `${reason?.en ?? ''} In run B: ${en}`.trim(), zh: `${reason?.zh ?? ''}运行 B：${zh}` };
-}
-
 export function usuallyAt(time: Nanoseconds): InEachLanguage {
   const shown = formatFigure('Ms', time / MILLISECOND);
   return { en: `Without the action, this happens at ${shown}.`, zh: `没有这个操作时，这一步发生在 ${shown}。` };

@@ -29,6 +29,8 @@ export type KeyStep = {
   readonly sentence: StepText;
   /** A key here may have no text, and the step then has no reason. */
   readonly reason: StepText | null;
+  /** The step of run B that differs from this one only in its numbers or its time. */
+  readonly inRunB?: KeyStep;
 };
 
 export type KeySteps = {

@@ -17,10 +17,13 @@ export function describeSentence(step: Pick<KeyStep, 'run' | 'sentence'>, { scen
 }
 
 export function describeSteps(steps: readonly KeyStep[], run: Runnable) {
-  return steps.map((step) => {
-    const reason = step.reason && 'en' in step.reason ? step.reason.en : undefined;
-    return { time: step.last.time, text: describeSentence(step, run), reason };
-  });
+  const all = steps.flatMap((step) => [step, step.inRunB ?? []].flat());
+  return all
+    .toSorted((a, b) => a.last.time - b.last.time)
+    .map((step) => {
+      const reason = step.reason && 'en' in step.reason ? step.reason.en : undefined;
+      return { time: step.last.time, text: describeSentence(step, run), reason };
+    });
 }
 
 /** @param written the scenario before `--set` and `--seed` */
