@@ -140,6 +140,24 @@ test('a changed setting keeps the earlier faults, and can be undone', async ({ p
   await expect(undoButton(page)).toHaveAccessibleName(/heartbeat/);
 });
 
+test('a restart with other settings keeps a fault beside a policy that was chosen while it ran', async ({ page }) => {
+  await openScenario(page, 'balance', '1 s');
+  await node(page, 'S2').press('k');
+  await settle(page);
+  await choosePolicy(page, page.locator('.runhead'), /^Random/);
+  const dialog = await settings(page);
+  await dialog.getByRole('button', { name: 'Reset to Round-robin' }).click();
+  await runAnew(page, dialog);
+  await goTo(page, '3 s');
+  await expect(node(page, 'S2')).toHaveAccessibleName(/down/);
+  const policy = page.locator('.runhead').getByRole('button', { name: /^policy: / });
+  await expect(policy).toHaveAccessibleName('policy: Round-robin');
+  await expect(page.getByText('were left out')).toBeHidden();
+  await undoButton(page).click();
+  await goTo(page, '3 s');
+  await expect(policy).toHaveAccessibleName('policy: Random');
+});
+
 test('side by side, a changed setting keeps the faults of both runs, and gets its own steps and answer', async ({
   page,
 }) => {

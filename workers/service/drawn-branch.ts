@@ -2,7 +2,7 @@
 import { keptBy } from '../core/contract/source-edits.ts';
 import type { Setup } from '../core/kernel/world.ts';
 import { inOrder } from '../core/model/intervention.ts';
-import { drawn, interventionsAfter } from '../io/scenarios/drawn.ts';
+import { drawn, interventionsAfter, withoutLiveChanges } from '../io/scenarios/drawn.ts';
 import type { BranchEdit } from './contract.ts';
 
 /**
@@ -18,7 +18,8 @@ export function planDrawn(setup: Setup, edit: Extract<BranchEdit, { kind: 'draw'
     : interventionsAfter(edit.do, setup.scenario, setup.interventions, setup.registry);
   const lastKeptAt = kept?.interventions.reduce((latest, { at }) => Math.max(latest, at.time), 0) ?? 0;
   const wanted = Math.max(isNewSource ? 0 : wantedBefore, scenario.horizon, lastKeptAt + scenario.horizon / 2);
-  const count = isNewSource ? (kept?.dropped.length ?? 0) : setup.interventions.length - interventions.length;
+  const toRepeat = withoutLiveChanges(edit.do, setup.scenario, setup.interventions);
+  const count = isNewSource ? (kept?.dropped.length ?? 0) : toRepeat.length - interventions.length;
   const dropped = count > 0 ? [{ key: 'warning.interventions-dropped', args: { count } }] : [];
   return { edited: { ...setup, scenario, seed: scenario.seed, interventions }, wanted, dropped };
 }

@@ -10,7 +10,7 @@ import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
 import { limits } from '../../base/util/file-limits.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
-import { listActionsToKeep, setByHand } from './live-changes.ts';
+import { hasActionsToKeep, setByHand } from './live-changes.ts';
 import { groupsOf, meaningful, type ParameterSection, type DescribedParameter } from './groups.ts';
 import { isNamed, nameOf } from './names.ts';
 import { ResetButton, ParameterField } from './ParameterField.tsx';
@@ -47,19 +47,20 @@ type Props = {
 export function SettingsDialog({ session, open, close }: Props): ReactNode {
   const text = useText();
   const { scenario, bugs: rules = [] } = useStore(session.store, (state) => state.info);
-  const letter = useRuns(session).find((run) => run.session === session)?.letter ?? null;
+  const runs = useRuns(session);
+  const letter = runs.find((run) => run.session === session)?.letter ?? null;
+  const beside = runs.find((run) => run.session !== session)?.session;
   const original = useOriginal(scenario);
   const own = defaultFormValues(scenario, original, letter);
   const [off, setOff] = useState(scenario.bugs);
   const [seed, setSeed] = useState(String(scenario.seed));
-  const [typed, setTyped] = useState(() => formValuesOf(scenario, setByHand(session)));
+  const [live] = useState(() => setByHand(session));
+  const [typed, setTyped] = useState(() => formValuesOf(scenario, live));
   const [refused, refuse] = useState<FormError | null>(null);
   const all = leadingFirst(groupsOf(scenario), scenario);
   const anewInPair = namingControl(scenario) ? 'parameters.anew.both' : 'parameters.anew.one';
-  const request = { ...requestOf(scenario, seed, typed), bugs: off };
-  const actions = listActionsToKeep(session);
-  const canEdit = actions && (letter !== null || actions.length > 0);
-  const edit = canEdit ? editOf(scenario, request) : null;
+  const request = { ...requestOf(scenario, seed, typed, live), bugs: off };
+  const edit = beside || hasActionsToKeep(session) ? editOf(scenario, request) : null;
   const id = useId();
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => show(form.current, refused && `${id}-${refused.parameter}`), [refused, id]);
@@ -74,7 +75,7 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
     if (problem) return refuse(problem);
     close();
     if (edit === 'unchanged') return session.player.seekEvent(-1);
-    return edit ? session.edit(edit, editsBeside(scenario, request)) : open(request);
+    return edit ? session.edit(edit, editsBeside(scenario, request, beside && setByHand(beside))) : open(request);
   };
   const read = async (file: File): Promise<string | null> => {
     const result = await textOf(file, session.simulator);

@@ -23,7 +23,7 @@ describe('what is opened', () => {
       editsBeside(unequal, { scenario: unequal, set: values });
     expect(besideWith({ policy: 'maglev' })).toEqual([]);
     expect(besideWith({ policy: 'maglev', rate: 60 })).toEqual([
-      { kind: 'draw', do: { kind: 'settings', set: { rate: 60 }, bugs: [] } },
+      { kind: 'draw', do: { kind: 'settings', set: { rate: 60 }, bugs: [], replacesLive: true } },
     ]);
   });
 

@@ -3,7 +3,7 @@ import type { BranchEdit, OpenRequest, Problem } from '../../../workers/service/
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import { misfit } from '../controls/values.ts';
-import { comparedParameters } from '../../run/settings/compared.ts';
+import { comparedParameters, parameterValues } from '../../run/settings/compared.ts';
 import { parseFieldValue, showValue } from '../../run/settings/values.ts';
 
 /** The fields' texts, by parameter name. */
@@ -36,12 +36,14 @@ export function isSame(parameter: Parameter, one: FormValues, other: FormValues)
   return first === second;
 }
 
-export function requestOf(scenario: Scenario, seed: string, typed: FormValues): OpenRequest {
+/** @param live the values set during the run. The request names each of them, also where the form has reset it. */
+export function requestOf(scenario: Scenario, seed: string, typed: FormValues, live: JsonObject = {}): OpenRequest {
+  const reset = Object.entries(parameterValues(scenario)).filter(([name]) => name in live);
   // Disabled rules are passed separately, so clear the old ones, which may be enabled again.
   return {
     scenario: { ...scenario, bugs: [] },
     seed: /^\d+$/.test(seed.trim()) ? Number(seed) : Number.NaN,
-    set: changedValues(scenario, typed),
+    set: { ...Object.fromEntries(reset), ...changedValues(scenario, typed) },
   };
 }
 
@@ -53,14 +55,21 @@ export function editOf(scenario: Scenario, request: OpenRequest): BranchEdit | '
   const added = bugs.filter((bug) => !scenario.bugs.includes(bug));
   const reseeded = seed !== scenario.seed && { seed };
   if (!reseeded && Object.keys(set).length + added.length === 0) return 'unchanged';
-  return { kind: 'draw', do: { kind: 'settings', set, bugs: added, ...reseeded } };
+  return { kind: 'draw', do: { kind: 'settings', set, bugs: added, ...reseeded, replacesLive: true } };
 }
 
-/** What a request changes in the run beside: all but the settings in which the two may differ. */
-export function editsBeside(scenario: Scenario, { set = {}, ...request }: OpenRequest): BranchEdit[] {
+/**
+ * What a request changes in the run beside: all but the settings in which the two may differ.
+ * @param live the values set during that run, from which it then starts
+ */
+export function editsBeside(
+  scenario: Scenario,
+  { set = {}, ...request }: OpenRequest,
+  live: JsonObject = {},
+): BranchEdit[] {
   const compared = comparedParameters(scenario);
   const common = Object.entries(set).filter(([name]) => !compared.includes(name));
-  const edit = editOf(scenario, { ...request, set: Object.fromEntries(common) });
+  const edit = editOf(scenario, { ...request, set: { ...live, ...Object.fromEntries(common) } });
   return edit && edit !== 'unchanged' ? [edit] : [];
 }
 

@@ -51,10 +51,13 @@ export function setByHand({ store, player }: Session): JsonObject {
   return parametersSet(state.info.scenario, all.slice(0, doneAt(all, player.playhead, player.chunk())));
 }
 
-/** The user's actions, to repeat under new settings. Null if one of them would override a setting. */
-export function listActionsToKeep({ store }: Session): readonly AddressedIntervention[] | null {
-  const state = store.getState();
-  const scripted = new Set(state.info.scenario.interventions.map(({ id }) => id));
-  const own = interventionsOf(state).filter(({ id }) => !scripted.has(id));
-  return own.some((each) => each.do.kind === 'configure') ? null : own;
+/** Whether the user has done more than set the parameters that a rerun starts from. */
+export function hasActionsToKeep(session: Session): boolean {
+  const state = session.store.getState();
+  const { scenario } = state.info;
+  const scripted = new Set(scenario.interventions.map(({ id }) => id));
+  const taken = setByHand(session);
+  const isTaken = (each: AddressedIntervention) =>
+    Object.keys(parametersSet(scenario, [each])).some((name) => name in taken);
+  return interventionsOf(state).some((each) => !scripted.has(each.id) && !isTaken(each));
 }

@@ -125,7 +125,16 @@ export type Drawing =
       readonly renumbered?: Renumbered;
       readonly kept?: Kept;
     }
-  /** Changes settings, as `--set`, `--bug` and `--seed` do. */
-  | { readonly kind: 'settings'; readonly set: JsonObject; readonly bugs?: readonly string[]; readonly seed?: number }
+  /**
+   * Changes settings, as `--set`, `--bug` and `--seed` do. With `replacesLive`, they take the place of the user's live
+   * changes of the same settings.
+   */
+  | {
+      readonly kind: 'settings';
+      readonly set: JsonObject;
+      readonly bugs?: readonly string[];
+      readonly seed?: number;
+      readonly replacesLive?: true;
+    }
   /** Applies `changes` to the network, and sets up a different protocol on it. */
   | { readonly kind: 'run'; readonly runs: Runs; readonly changes: readonly NetworkChange[] };

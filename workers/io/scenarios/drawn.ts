@@ -42,11 +42,23 @@ export function interventionsAfter(
   interventions: Scenario['interventions'],
   registry: Registry,
 ): Scenario['interventions'] {
-  if (drawing.kind === 'settings' && interventions.some((each) => dependsOnDesign(each, scenario))) {
-    return withActionsAgain(interventions, [scenario, drawn(scenario, drawing, registry)], registry);
+  const kept = withoutLiveChanges(drawing, scenario, interventions);
+  if (drawing.kind === 'settings' && kept.some((each) => dependsOnDesign(each, scenario))) {
+    return withActionsAgain(kept, [scenario, drawn(scenario, drawing, registry)], registry);
   }
-  if (memberChangesIn(drawing).every(({ copy }) => copy)) return interventions;
-  return drawn({ ...scenario, interventions }, drawing, registry).interventions;
+  if (memberChangesIn(drawing).every(({ copy }) => copy)) return kept;
+  return drawn({ ...scenario, interventions: kept }, drawing, registry).interventions;
+}
+
+/** Drops the user's live changes of the settings that an edit replaces. Those of the scenario's script stay. */
+export function withoutLiveChanges(drawing: Drawing, scenario: Scenario, interventions: Scenario['interventions']) {
+  if (drawing.kind !== 'settings' || !drawing.replacesLive) return interventions;
+  const targets = scenario.parameters.flatMap(({ name, sets }) => (name in drawing.set ? sets : []));
+  const isReplaced = (action: Intervention): boolean =>
+    action.kind === 'configure' &&
+    targets.some(({ protocol, config }) => protocol === action.process && config in action.set);
+  const scripted = new Set(scenario.interventions.map(({ id }) => id));
+  return interventions.filter((each) => scripted.has(each.id) || !isReplaced(each.do));
 }
 
 /** Keeps `runs`, the protocol set-up of a hand-drawn network, if it still gives the processes of the edited text. */

@@ -223,7 +223,12 @@ export const drawingSchema = v.variant('kind', [
   ...changes,
   redraw,
   object({ kind: v.literal('source'), source: sourceSchema, kept: v.exactOptional(kept) }),
-  object({ kind: v.literal('settings'), set: jsonObject, ...bugsAndSeed }),
+  object({
+    kind: v.literal('settings'),
+    set: jsonObject,
+    ...bugsAndSeed,
+    replacesLive: v.exactOptional(v.literal(true)),
+  }),
   object({ kind: v.literal('rename'), node: name, label }),
   object({ kind: v.literal('run'), runs, changes: changesSchema }),
 ]);
