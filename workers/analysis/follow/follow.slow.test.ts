@@ -3,7 +3,9 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
+import { readShort } from '../../io/scenarios/short/yaml.ts';
 import { builtinScenarios, catalog, registry } from '../../protocols/registry.ts';
 import type { Followed, FollowQuery, StepText } from '../../service/contract.ts';
 import { createSimulator } from '../../service/simulator.ts';
@@ -14,7 +16,7 @@ const stepsOf = ({ steps }: Followed) => steps.map(({ sentence }) => textOf(sent
 const sumOf = ({ spans }: Followed) => spans.reduce((sum, { duration }) => sum + duration, 0);
 
 /** Plays a scenario as the page does. */
-async function open(id: string, set = {}) {
+async function open(id: string | Scenario, set = {}) {
   const simulator = createSimulator(catalog);
   const opened = await simulator.open({ scenario: id, set });
   if (!opened.ok) throw new Error(opened.problem.key);
@@ -93,6 +95,34 @@ test('a request that fails after retries says how many there were', async () => 
   const followed = (await follow({ example: 'failed', from: 0, to: 6 * SECOND }))!;
   expect(answerOf(followed)).toMatch(/Its retry count is \d\d\.$/);
   expect(stepsOf(followed)).toContain('api retries its call to db.');
+});
+
+describe('a retry that waits behind its first attempt', () => {
+  // Each request holds the only worker for 1 s. Two are sent at 0.1 s, so the second is worked on from 1.1 s.
+  async function sendSecond(timeout: string) {
+    const system = `parts:
+  users: { is: clients, rate: 0.001/s, calls: api, timeout: ${timeout}, retries: 1 }
+  api: { is: service, workers: 1, work: 1s, distribution: constant }`;
+    const { send } = await open(readShort(system, registry).scenario);
+    await send(100, 'users');
+    const followed = await send(100, 'users');
+    const secondsOf = (wanted: string) =>
+      sumOf({ ...followed, spans: followed.spans.filter(({ kind }) => kind === wanted) }) / SECOND;
+    return { followed, secondsOf };
+  }
+
+  test('is not credited with the work on that attempt', async () => {
+    const { followed, secondsOf } = await sendSecond('1.6s');
+    expect(followed.outcome).toBe('done');
+    expect(secondsOf('work')).toBeCloseTo(1, 2);
+    expect(secondsOf('queue')).toBeCloseTo(0.4, 1);
+  });
+
+  test('is not ended by the late answer to that attempt', async () => {
+    const { followed, secondsOf } = await sendSecond('1.1s');
+    expect(answerOf(followed)).toMatch(/^Failed.*api/);
+    expect(secondsOf('work')).toBe(0);
+  });
 });
 
 test('a write to a frozen leader waits unread, and one that outlives its leader waits for the election', async () => {

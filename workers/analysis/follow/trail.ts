@@ -14,6 +14,8 @@ export type Departure = { readonly packet: PacketId; readonly to: NodeId; readon
 export type UnitVisit = {
   readonly event: TapeEvent;
   readonly node: NodeId | null;
+  /** See `UnitTrace.copy`. */
+  readonly copy: string;
   readonly happenings: readonly Happening[];
   readonly departures: readonly Departure[];
   /** The visit that this one has waited for. */
@@ -26,12 +28,16 @@ export type UnitVisit = {
   activity: Activity | undefined;
 };
 
+const placeOf = ({ node, copy }: Pick<UnitVisit, 'node' | 'copy'>): string => `${node} ${copy}`;
+
 export class Trail {
   readonly visits: UnitVisit[] = [];
   /** The faults and repairs since the unit began, but for those of a node that holds it. */
   readonly actions: Happening[] = [];
   /** The last visit at each node. */
   readonly #atNode = new Map<NodeId | null, UnitVisit>();
+  /** The last visit of each copy at each node. */
+  readonly #atPlace = new Map<string, UnitVisit>();
   /** By a node that has passed it on: the node that has taken it up, and has not answered. */
   readonly #takers = new Map<NodeId | null, NodeId | null>();
   /** The visit that has last sent or forwarded each packet. */
@@ -64,11 +70,14 @@ export class Trail {
     ];
     if (!arrival && departures.length + happenings.length === 0) return;
     const { node } = event;
-    const activity = this.#activityAfter(node, happenings);
-    const previous = arrival ? this.senders.get(arrival.packet) : this.#findLastPlace(node, activity);
+    const copy = this.trace.copy ?? this.#atNode.get(node)?.copy ?? '';
+    const last = this.#atPlace.get(placeOf({ node, copy }));
+    const activity = this.#activityAfter(last, happenings);
+    const previous = arrival ? this.senders.get(arrival.packet) : this.#findLastPlace(node, last, activity);
     this.#add({
       event,
       node,
+      copy,
       happenings,
       departures,
       previous,
@@ -76,13 +85,13 @@ export class Trail {
       isPaused: node !== null && kernel.worldView.isPaused(node),
       label: this.trace.label?.(),
       // A duplicate that arrives does not interrupt the work on the first copy.
-      activity: arrival && this.#atNode.get(node)?.activity === 'work' && activity === 'queue' ? 'work' : activity,
+      activity: arrival && last?.activity === 'work' && activity === 'queue' ? 'work' : activity,
     });
   }
 
   /** What a visit without a packet follows: the node's last visit, or its taker's if the unit is back from there. */
-  #findLastPlace(node: NodeId | null, activity: Activity | undefined): UnitVisit | undefined {
-    const own = this.#atNode.get(node) ?? this.visits.at(-1);
+  #findLastPlace(node: NodeId | null, last: UnitVisit | undefined, activity: Activity | undefined) {
+    const own = last ?? this.visits.at(-1);
     const taker = this.#atNode.get(this.#takers.get(node) ?? node);
     const isBack = activity === 'queue' || taker?.event.input.kind === 'intervention';
     return taker && isBack && !own?.activity ? taker : own;
@@ -106,13 +115,14 @@ export class Trail {
     if (visit.arrival && visit.event.input.kind === 'receive') this.#received.add(visit.event.input.packet);
     this.visits.push(visit);
     this.#atNode.set(visit.node, visit);
+    this.#atPlace.set(placeOf(visit), visit);
     for (const { packet } of visit.departures) this.senders.set(packet, visit);
   }
 
   /** Records that a receiver has taken the unit up, so that it is no longer in its sender's queue. */
   #leaveQueue(sender: UnitVisit, taker: NodeId | null): void {
     this.#takers.set(sender.node, taker);
-    for (const visit of [sender, this.#atNode.get(sender.node)]) {
+    for (const visit of [sender, this.#atPlace.get(placeOf(sender))]) {
       if (visit?.activity === 'queue') visit.activity = undefined;
     }
   }
@@ -120,7 +130,8 @@ export class Trail {
   /** Records an action. A crash or pause of a node that holds the unit, or that ends it, is a visit instead. */
   #seeAction(action: Happening, isEnd: boolean): void {
     if (this.visits.length === 0 || action.key === 'action.request') return;
-    const previous = this.#atNode.get(String(action.args['node']));
+    const target = String(action.args['node']);
+    const previous = findBusy(this.visits.filter(({ node }) => node === target)) ?? this.#atNode.get(target);
     if (!previous || !(previous.activity ?? isEnd) || !['action.crash', 'action.pause'].includes(action.key)) {
       this.actions.push(action);
       return;
@@ -137,9 +148,9 @@ export class Trail {
     });
   }
 
-  #activityAfter(node: NodeId | null, happenings: readonly Happening[]): Activity | undefined {
+  #activityAfter(last: UnitVisit | undefined, happenings: readonly Happening[]): Activity | undefined {
     const lastWithRole = happenings.findLast(({ key }) => this.roles[key]);
-    if (!lastWithRole) return this.#atNode.get(node)?.activity;
+    if (!lastWithRole) return last?.activity;
     const kind = this.roles[lastWithRole.key];
     return kind === 'queue' || kind === 'work' ? kind : undefined;
   }
@@ -171,6 +182,10 @@ export class Trail {
 
 /** The latest of the places at which the unit is still in a queue, or worked on, after these visits. */
 export function findBusy(visits: readonly UnitVisit[]): UnitVisit | undefined {
-  const last = new Map(visits.map((visit) => [visit.node, visit]));
-  return visits.findLast((visit) => visit.activity && last.get(visit.node) === visit);
+  const last = new Map(visits.map((visit) => [placeOf(visit), visit]));
+  // A crash or a pause stops all copies at its node.
+  const stops = visits.filter(({ event }) => event.input.kind === 'intervention');
+  const isStopped = ({ node, event }: UnitVisit) =>
+    stops.some((stop) => stop.node === node && stop.event.event > event.event);
+  return visits.findLast((visit) => visit.activity && last.get(placeOf(visit)) === visit && !isStopped(visit));
 }

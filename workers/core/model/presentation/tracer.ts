@@ -16,6 +16,8 @@ export type UnitTrace = {
   read(notes: readonly TracedNote[], event: TapeEvent, worldView: WorldView): readonly TracedNote[];
   /** Whether a message of the event that was just read carries the unit, or the answer to it. */
   carries(send: Send, event: TapeEvent, worldView: WorldView): boolean;
+  /** Which copy the event that was just read is about: after a retry, one node may hold several. Default: its latest. */
+  readonly copy?: string | undefined;
   /** An answer to its sender ends it, whatever becomes of its other copies. */
   readonly endsAtSender?: true;
   /** Whether its story goes on after the account has closed it, as that of an entry that is yet to be overwritten. */

@@ -1,10 +1,12 @@
 import type { UnitTrace, TracedNote, Tracer } from '../../../core/model/presentation/tracer.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { holdsObject } from '../../../core/util/json-search.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { balancerRoles, queued } from '../../shared/tracers/requests.ts';
+import { spanOf } from './trace.ts';
 
 const callOf = (message: Json): string | null =>
-  isObject(message) && 'request' in message ? JSON.stringify([message['client'], message['request']]) : null;
+  isObject(message) && 'request' in message ? spanOf(String(message['client']), Number(message['request'])) : null;
 
 function markRetry(note: TracedNote): TracedNote {
   const { form, ...args } = note.args;
@@ -33,18 +35,47 @@ function markGoingOn(notes: readonly TracedNote[]): readonly TracedNote[] {
   return [...callees.map((to) => ({ key: 'request.goes-on', args: { to } })), ...notes];
 }
 
+/** A request's copy at a node is named by the call that has brought it there. */
+function watchCopies() {
+  /** By a caller and its open call. The late answer to a call that it has given up belongs to none of its copies. */
+  const parents = new Map<string, string>();
+  return (node: NodeId | null, notes: readonly TracedNote[], calls: readonly unknown[]): string | undefined => {
+    const [call] = [...notes.flatMap(({ args }) => args['span'] ?? []), ...calls];
+    const known = call && (parents.get(`${node} ${String(call)}`) ?? call);
+    for (const { key, args } of notes) {
+      const name = `${node} ${String(args['span'])}`;
+      if (key === 'service.call') parents.set(name, String(args['parent']));
+      if (key === 'service.return') parents.delete(name);
+    }
+    return (notes.findLast(({ args }) => 'parent' in args)?.args['parent'] ?? known) as string | undefined;
+  };
+}
+
 /** Follows the request with the trace id `key`. Notes and calls name that id, but a response names only its call. */
 function trace(key: string): UnitTrace {
   const calls = new Set<string | null>();
   const calledTogether = new Set<unknown>();
   const namesIt = (value: Json): boolean => holdsObject(value, (fields) => fields['trace'] === key);
+  const findCopy = watchCopies();
+  let copy: string | undefined;
   return {
-    read(notes, { process, node, effects }) {
+    get copy() {
+      return copy;
+    },
+    read(notes, { process, node, input, effects }) {
+      copy = undefined;
       if (process !== 'service') return [];
       for (const effect of effects) {
         if (effect.kind === 'send' && namesIt(effect.message)) calls.add(callOf(effect.message));
       }
       const named = notes.filter(({ args }) => namesIt(args) || calls.has(callOf(args))).map(markRetry);
+      const messages = [input, ...effects].flatMap((each) =>
+        each.kind === 'send' || each.kind === 'receive' ? [each.message] : [],
+      );
+      const ownCalls = [...messages, ...named.map(({ args }) => args)]
+        .map(callOf)
+        .filter((call) => call && calls.has(call));
+      copy = findCopy(node, named, ownCalls);
       const made = named.filter((note) => note.key === 'service.call');
       if (made.length > 1) for (const { args } of made) calledTogether.add(args['to']);
       const own = markFanOut(markGoingOn(named), calledTogether);
