@@ -20,9 +20,9 @@ function isContradictory(strip: ReturnType<typeof readStrip>, seconds: number): 
   const { state, detail, delay } = strip;
   const rate = numberIn(strip.throughput);
   const percent = numberIn(strip.reliability);
-  const [, missed, all, more = '0'] =
-    /([\d,]+) of ([\d,]+) (?:newly )?(?:failed|overdue|delayed)(?:, ([\d,]+) newly (?:overdue|delayed))?/.exec(state) ??
-    [];
+  const [, count, all, fate] = /([\d,]+) of ([\d,]+) (failed|newly|done late)/.exec(state) ?? [];
+  const missed = fate === 'done late' ? '0' : count;
+  const [, more = '0'] = /, ([\d,]+) more (?:overdue|delayed)/.exec(state) ?? [];
   const isInOutage = /^outage (since|ongoing)/.test(detail);
   const edge = numberIn(/^outage \w+ (.*) s/.exec(detail)?.[1]);
   return [

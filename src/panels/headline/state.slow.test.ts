@@ -32,7 +32,22 @@ test('an outage shows from its start, before any of its work has failed or is ov
 test('a backlog within its deadline is neither called overdue, nor healthy because it is worked off later', () => {
   const text =
     'parts: { users: { is: clients, rate: 100/s, requests: 500, calls: api }, api: { is: service, work: 60ms } }';
-  expect(verdictAt(readShort(text, registry).scenario, 4.5, 10)).toMatch(/^Falling behind, \d+ of \d+ newly delayed/);
+  expect(verdictAt(readShort(text, registry).scenario, 3.5, 10)).toMatch(/^Falling behind, \d+ of \d+ newly delayed/);
+});
+
+test('the counts of the last second are the differences of the whole run’s, also in a growing queue', () => {
+  const text = `parts:
+  users: { is: clients, rate: 120/s, calls: api }
+  api: { is: service, workers: 4, work: 40ms }`;
+  const { scenario } = readShort(text, registry);
+  const [before, now] = [7 * SECOND, 8 * SECOND].map((time) => {
+    const { folds, world } = run(scenario, time).kernel;
+    return folds.headline(world, time)!;
+  });
+  const rise = (count: 'done' | 'late' | 'overdue') => now![count] - before![count];
+  expect(verdictAt(scenario, 8)).toContain(
+    `${rise('late')} of ${rise('done') + rise('overdue')} done late, ${rise('overdue')} more delayed`,
+  );
 });
 
 test('a system without requests is not idle while its messages wait for a dead broker', () => {

@@ -57,15 +57,16 @@ function describeWork(
   if (total + pending === 0) return null;
   if (isInOutage && work.throughputPerS === 0) return named('stalled');
   if (failed + late > 0) {
-    // Failed and overdue work comes first: it lowers reliability, whereas late work counts as done.
-    const [next] = (['overdue', 'late'] as const).filter((fate) => work[fate] > 0);
-    const worst = failed > 0 ? 'failed' : next!;
-    const share = text(`headline.bad.${wordFor(worst, now)}`, {
-      count: formatCount(work[worst]),
+    // There is room for two counts. The last is of overdue work: it lowers reliability, whereas late work is done.
+    const [first, ...others] = (['failed', 'late', 'overdue'] as const).filter((fate) => work[fate] > 0);
+    const share = text(`headline.bad.${wordFor(first!, now)}`, {
+      count: formatCount(work[first!]),
       all: formatCount(total),
     });
-    const secondCount =
-      failed > 0 && next ? [text(`headline.new.${wordFor(next, now)}`, { count: formatCount(work[next]) })] : [];
+    const second = others.findLast((fate) => fate !== 'failed');
+    const secondCount = second
+      ? [text(`headline.more.${wordFor(second, now)}`, { count: formatCount(work[second]) })]
+      : [];
     const counts = [share, ...secondCount].join(text('stage.separator'));
     if (!isInOutage) return { look: 'falling-behind', counts };
     const look = failed >= late ? 'failing' : 'falling-behind';

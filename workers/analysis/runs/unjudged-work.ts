@@ -23,7 +23,7 @@ function failLongWaits({ whole, open }: GroupReading, limit: Nanoseconds, time: 
 function hidesOutage({ whole, tally, outages }: GroupReading, time: Nanoseconds): boolean {
   const history = { ...tally.history, terms: { ...tally.history.terms, overdueAfter: longWaitOf(whole) } };
   advance(history, time);
-  return judge(history, [], time).outages.length > outages.length;
+  return judge(history, time).outages.length > outages.length;
 }
 
 /** Whether an expectation on a part's `waiting` misses requests: those to a paused or dead part wait elsewhere. */

@@ -120,8 +120,10 @@ test('the windows of an overloaded run show the work that its headline calls ove
 test('the last second of an overloaded run counts each request once, with a long wait', () => {
   const api = { is: 'service', workers: 1, work: '200ms', distribution: 'constant' };
   const system = { parts: { users: { is: 'clients', rate: '15/s', calls: 'api' }, api }, until: '5s' };
-  const { recent } = reportOnPage(Tape.start(setupOf(system), new KeyframeStore()), 5e9).headline;
-  expect(recent.done + recent.overdue).toBe(recent.offered);
+  const tape = Tape.start(setupOf(system), new KeyframeStore());
+  const { recent, pending } = reportOnPage(tape, 5e9).headline;
+  const morePending = pending - reportOnPage(tape, 4e9).headline.pending;
+  expect(recent.done + recent.overdue + morePending).toBe(recent.offered);
   // The server has done 20 requests by 4 s, and the 21st came at about 1.4 s.
   expect(recent.delayP50Ms).toBeGreaterThan(2500);
 });

@@ -294,15 +294,23 @@ export type Verdict = {
   readonly overdueAt: (units: Units) => Nanoseconds;
 };
 
+/** The open units in `line` that have waited longer than `wait`. */
+function listWaiting(history: History, wait: Nanoseconds, now: Nanoseconds): Units[] {
+  return tableValues(history.line).filter((units) => !hasEnded(units) && ageOf(history, units, now) > wait);
+}
+
 /** Whether a growing backlog counts as late already, since the run may end before it reaches the deadline. */
-function isLateInAdvance(history: History, open: readonly Units[], now: Nanoseconds): boolean {
-  const { terms, offers } = history;
-  const waiting = open.filter((units) => ageOf(history, units, now) > terms.unloaded);
-  return (
-    terms.overdueAfter === null &&
-    isGrowing(countUnits(waiting), offers) &&
-    waiting.some((units) => ageOf(history, units, now) > DEADLINE_MIN)
-  );
+function isLateInAdvance(history: History, now: Nanoseconds): boolean {
+  const { terms, offers, open, overdue } = history;
+  if (terms.overdueAfter !== null || !isGrowing(open, offers)) return false;
+  const countWaiting = (wait: Nanoseconds): number => overdue + countUnits(listWaiting(history, wait, now));
+  return isGrowing(countWaiting(terms.unloaded), offers) && countWaiting(Math.max(terms.unloaded, DEADLINE_MIN)) > 0;
+}
+
+/** The units that are overdue at a time, if nothing happens until then. */
+export function countOverdue(history: History, time: Nanoseconds): number {
+  const wait = isLateInAdvance(history, time) ? history.terms.unloaded : deadlineOf(history.terms);
+  return history.overdue + countUnits(listWaiting(history, wait, time));
 }
 
 /** The score including the units that are not scored yet, as far as they can be judged. */
@@ -326,13 +334,10 @@ function scoreSoFar(history: History, isStrict: boolean, now: Nanoseconds): Scor
   return withStuck(closeIfNewFault(history, score, now), countUnits(stuck), countUnits(overtaken));
 }
 
-/**
- * The verdict on a group, whose history is advanced to `now`.
- * @param open all its open units, the overdue ones too
- */
-export function judge(history: Readonly<History>, open: readonly Units[], now: Nanoseconds): Verdict {
+/** The verdict on a group, whose history is advanced to `now`. */
+export function judge(history: Readonly<History>, now: Nanoseconds): Verdict {
   const { terms, offers, lastDoneAt, startedAt } = history;
-  const isStrict = isLateInAdvance(history, open, now);
+  const isStrict = isLateInAdvance(history, now);
   const hasStopped = isQuiet(history, now);
   return {
     outages: outagesOf(hasStopped ? scoreAtStop(history) : scoreSoFar(history, isStrict, now), lastDoneAt, now),

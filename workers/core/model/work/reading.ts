@@ -12,12 +12,12 @@ import {
   type AccountRules,
   type Agreement,
 } from './account.ts';
-import { DEADLINE_MIN, deadlineOf, judge, type Units } from './judge.ts';
+import { countOverdue, DEADLINE_MIN, deadlineOf, judge, type Units } from './judge.ts';
 import { outcomesSince, type Outcomes, type WorkCounts } from './measure.ts';
 import { causeOf, periodsOf, type RunOutage } from './outages.ts';
 import type { GroupOutage, Span } from './score.ts';
 import type { Period, WorkState } from './state.ts';
-import { noTotals, SLOTS, windowIndex, windowStart, type Tally, type Totals, type TotalsBefore } from './tally.ts';
+import { noTotals, SLOTS, windowIndex, windowStart, type Tally, type TotalsBefore } from './tally.ts';
 
 /**
  * One group of clients or consumers, over the `whole` run and the `recent` period. Of the overdue units, `recent` has
@@ -48,14 +48,14 @@ export type AccountReading = {
   readonly unavailable: readonly RunOutage[];
 };
 
-const totalsOf = (tally: Tally | undefined): TotalsBefore | undefined =>
-  tally && { ...tally, overdue: tally.history.overdue };
+const totalsOf = (tally: Tally | undefined, time: Nanoseconds): TotalsBefore | undefined =>
+  tally && { ...tally, overdue: countOverdue(tally.history, time) };
 
 /** The totals at the start of the sliding window. */
 function totalsBeforeWindow(tally: Tally, time: Nanoseconds, window: Nanoseconds): TotalsBefore | undefined {
   const start = windowStart(time, window);
   if (time < window) return undefined;
-  return tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? totalsOf(tally);
+  return tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? totalsOf(tally, time);
 }
 
 /** Caps a recent percentile, whose bucket may end above every delay of its period. */
@@ -80,7 +80,7 @@ export function readAccount(
     recent,
     groups: groups.map(({ group, draft: { tally } }) => {
       const before = start
-        ? totalsOf(tableGet(start.account.groups, group))
+        ? totalsOf(tableGet(start.account.groups, group), start.from - 1)
         : totalsBeforeWindow(tally, time, rules.window);
       const max = longestSince(tally, { from: start?.from ?? recent.from + 1, to: time }, rules.window);
       return readGroup(group, tally, open.get(group)!, { ...recent, before, max });
@@ -112,27 +112,19 @@ function listOverdueWaits(open: readonly Open[], time: Nanoseconds): Nanoseconds
   return waits.sort((a, b) => b - a);
 }
 
-/** How many more units are overdue than at a period's start. */
-function countIncrease(tally: Tally, overdue: number, before: TotalsBefore = { ...noTotals, overdue: 0 }): number {
-  const countOpen = ({ offered, done, failed }: Totals): number => offered - done - failed;
-  const pastDeadline = tally.history.overdue;
-  // Nothing counts the units that were overdue before their deadline, but they increase as their queue grows.
-  const inAdvance = Math.min(overdue - pastDeadline, countOpen(tally) - countOpen(before));
-  return Math.max(0, pastDeadline - before.overdue, inAdvance);
-}
-
 function readGroup(name: string, tally: Tally, units: readonly Units[], period: RecentPeriod): GroupReading {
   const { before = noTotals, to: time } = period;
   const { offered, done, late, failed, delays, history } = tally;
-  const { outages, otherwise, overdueAt } = judge(history, units, time);
+  const { outages, otherwise, overdueAt } = judge(history, time);
   const open = units.map((each) => ({ since: each.since, count: each.count, overdueAt: overdueAt(each) }));
   const withOverdue = (waits: readonly Nanoseconds[]): Outcomes => {
     const overdue = waits.length;
     return { offered, done, late, failed, delays, waits, overdue, pending: offered - done - failed - overdue };
   };
   const whole = withOverdue(listOverdueWaits(open, time));
+  const increase = Math.max(0, whole.overdue - (period.before?.overdue ?? 0));
   const recent = outcomesSince(before, {
-    ...withOverdue(whole.waits.slice(0, countIncrease(tally, whole.overdue, period.before))),
+    ...withOverdue(whole.waits.slice(0, increase)),
     delays: { ...delays, max: period.max },
   });
   // A queue fills long before a unit goes bad, so an intervention is sought as far back as a slow unit's own deadline.

@@ -5,6 +5,7 @@ import { copyDelays, noDelays, withDelay, type DelaySamples } from './delays.ts'
 import {
   advance,
   copyHistory,
+  countOverdue,
   emptyHistory,
   isOverdue,
   recordEnd,
@@ -29,7 +30,7 @@ export type Totals = {
 
 export const noTotals: Totals = { offered: 0, done: 0, late: 0, failed: 0, delays: noDelays };
 
-/** The totals before a period, and the units that were overdue at the last event before it. */
+/** The totals before a period, and the units that were overdue then. */
 export type TotalsBefore = Totals & { readonly overdue: number };
 
 /** `delayMax` is the longest delay since the slot began. */
@@ -183,9 +184,10 @@ export class TallyDraft {
     // A slot holds its last instant and not its first: a window with both ends would count periodic work once too often.
     const slot = Math.ceil((this.#now * SLOTS) / this.#window) - 1;
     if (slots.at(-1)?.slot === slot) return;
+    const overdue = countOverdue(history, Math.max(history.lastOfferedAt, history.lastEndAt));
     this.tally.slots = [
       ...slots.filter((each) => each.slot >= slot - SLOTS),
-      { slot, offered, done, late, failed, overdue: history.overdue, delays, delayMax: 0 },
+      { slot, offered, done, late, failed, overdue, delays, delayMax: 0 },
     ];
   }
 
