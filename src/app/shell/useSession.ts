@@ -122,7 +122,7 @@ async function besideFrom(session: OpenSession, source: Source): Promise<Pair | 
 }
 
 function secondOf(recorded: Recorded, source: Source): Source | null {
-  if (recorded.beside) return { kind: 'recording', recording: recorded.beside };
+  if (recorded.beside) return { kind: 'recording', recording: recorded.beside, own: recorded.own === true };
   return source.kind === 'link' && source.beside !== undefined
     ? { kind: 'link', link: source.beside, scenario: source.scenario }
     : null;
