@@ -7,10 +7,11 @@ import { actionLabel } from '../../run/interventions/sentences.ts';
 /** The same change of a setting at one or more nodes, in the words of the inspector. Null if the setting has none. */
 function changeText(changes: readonly Configure[], names: DisplayNames): string | null {
   const label = changes[0] && actionLabel(changes[0]);
-  if (!label || label.key === 'action.configure') return null;
-  if (label.key === 'action.set-of') return translate('key-steps.set-of', label.args, names);
+  if (!label) return null;
   const nodes = changes.flatMap(({ node }) => node ?? []);
-  return translate(nodes.length > 0 ? 'key-steps.set-at' : 'key-steps.set', { ...label.args, nodes }, names);
+  const kind = label.key === 'action.set' && nodes.length > 0 ? 'set-at' : label.key.replace('action.', '');
+  const key = `key-steps.${kind}`;
+  return hasText(key) ? translate(key, { ...label.args, nodes }, names) : null;
 }
 
 /** A key step's sentence or reason in the current language. Empty where there is none. */

@@ -129,6 +129,7 @@ export const texts = {
   'service.says.standby': 'not started',
   'service.says.starting': 'starting',
   'action.revision.changed': 'Deploy a new version',
+  'key-steps.revision.changed': '{node} begins a rolling update to a new version.',
   'caption.did.revision.changed': '<h>{who}</h> deployed a new version: <n>{node}</n> begins a rolling update.',
   'service.field.ready': 'Instances running',
   'service.field.starting': 'Instances starting',

@@ -120,6 +120,7 @@ export const texts = {
   'service.says.standby': '未启动',
   'service.says.starting': '启动中',
   'action.revision.changed': '发布新版本',
+  'key-steps.revision.changed': '{node} 开始滚动更新到新版本。',
   'caption.did.revision.changed': '<h>{who}</h>发布了新版本：<n>{node}</n> 开始滚动更新。',
   'service.field.ready': '运行中的实例',
   'service.field.starting': '启动中的实例',
