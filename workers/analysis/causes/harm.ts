@@ -52,7 +52,11 @@ function findRemaining(changed: readonly Fate[], from: Nanoseconds, { harm, sent
     ({ how, time }) => time > from && (how === 'waiting' || (how === 'failed' && harm === 'remains')),
   );
   const last = begun.length > 0 ? begun.slice(begun.length >> 1) : unhelped;
-  return fromMiddle(last.filter(({ how, isLate }) => how === 'failed' || isLate)).slice(0, 1);
+  const failed = listFailed(last);
+  const late = last.filter(({ how, isLate }) => how !== 'failed' && isLate);
+  const counted = changed.filter(({ how, time, isLate }) => time > from && (how === 'failed' || isLate));
+  const mostAreLate = 2 * listFailed(counted).length < counted.length;
+  return fromMiddle(failed.length === 0 || (mostAreLate && late.length > 0) ? late : failed).slice(0, 1);
 }
 
 /** The units of the group that the answer counts. Those that no broker has routed belong to every group. */

@@ -5,7 +5,8 @@ import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
 import { hasLeadersAbove } from '../../core/model/presentation/layers.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import { covers } from '../../core/model/work/state.ts';
-import { counterpartIn, isNewsAgainst, occursIn } from './news.ts';
+import { deadlineAfter } from '../runs/run.ts';
+import { counterpartIn, isNewsAgainst, occursIn, queueOf } from './news.ts';
 import type { ComparedRun, HappeningsRead } from './reading.ts';
 import { valuesIn, type Worded } from './wording.ts';
 
@@ -65,7 +66,7 @@ function listNotes({ scenario, registry }: Setup, followed: readonly NodeId[] = 
 function weigh({ source, args, wording }: Worded, note: NoteRank | undefined): number {
   if (source !== 'note') return wording || source === 'check' ? WEIGHTS[source] : 0;
   if (!note || Object.values(args).some(isInternal)) return 0;
-  return note.isBelow ? note.weight - LOWER_LAYER_PENALTY : note.weight + (wording ? IDEA_BONUS : 0);
+  return note.weight + (wording ? IDEA_BONUS : 0) - (note.isBelow ? LOWER_LAYER_PENALTY : 0);
 }
 
 /** How many of the nodes and values of a run's result a note's sentence names. */
@@ -108,7 +109,10 @@ function nearTo(action: Worded | undefined, { scenario }: Setup): (happening: Wo
 const isInCalm = ({ calm }: HappeningsRead, { source, event }: Worded): boolean =>
   source === 'note' && calm !== undefined && covers(calm, event.time);
 
-/** One happening of each kind: the first that leads to the result, or else that is news, or else that follows the action. */
+/**
+ * One happening of each kind: the first that leads to the result, or else that is news, or else that follows the
+ * action. A queue is told at its longest.
+ */
 export function listCandidates(
   run: HappeningsRead,
   others: readonly HappeningsRead[],
@@ -120,6 +124,7 @@ export function listCandidates(
   const notes = listNotes(setup, followed);
   const action = run.happenings.find(({ source }) => source === 'action');
   const isNearAction = nearTo(action, setup);
+  const answeredUntil = deadlineAfter(action?.event.time ?? 0, setup.scenario);
   const best = new Map<string, Candidate & { readonly rank: number }>();
   for (const happening of run.happenings) {
     const { source, key, kind, event } = happening;
@@ -137,7 +142,9 @@ export function listCandidates(
     const rank = rankInKind(happening, action, news, inResult);
     // A later action of the same kind is a step of its own.
     const group = source === 'action' && event.time === action?.event.time ? `first ${kind}` : kind;
-    if (rank <= (best.get(group)?.rank ?? -1)) continue;
+    const rival = best.get(group);
+    const isLonger = rival && queueOf(happening) > queueOf(rival) && event.time <= answeredUntil;
+    if (rival && (rank < rival.rank || (rank === rival.rank && !isLonger))) continue;
     const score = weight + news * NEWS_BONUS;
     best.set(group, { ...happening, rank, score, counterpart, isNews: news + inResult > 0, isBelow: !!note?.isBelow });
   }

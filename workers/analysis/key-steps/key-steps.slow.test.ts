@@ -49,7 +49,7 @@ describe('the rule', () => {
 
   test('tells a queue only once it is longer than chance makes it', async () => {
     const { en } = await tell('system-checkout', { at: 3 * SECOND, do: [{ kind: 'crash', node: 'api-1' }] });
-    expect(en.filter((step) => step.includes('queue'))).toEqual(['A request has to wait at db, in a queue of 9.']);
+    expect(en.filter((step) => step.includes('queue'))).toEqual(['A request has to wait at db, in a queue of 13.']);
   });
 
   test('tells the first choice that a new policy makes otherwise', async () => {

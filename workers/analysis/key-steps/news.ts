@@ -38,7 +38,7 @@ export function happensAnyway(run: HappeningsRead, other: HappeningsRead): (happ
 }
 
 /** The length of the queue that a happening's sentence tells; 0 if it tells none. */
-const queueOf = ({ args: { waiting }, slots }: Worded): number =>
+export const queueOf = ({ args: { waiting }, slots }: Worded): number =>
   typeof waiting === 'number' && slots.same.includes('waiting') ? waiting : 0;
 
 /** Notes that share a sentence may still tell different news, such as a longer and a shorter route. */

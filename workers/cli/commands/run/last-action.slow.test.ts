@@ -590,3 +590,19 @@ until: 20s`;
   const answer = await answerTo(temporaryFile('system.yaml', system), ['2s pause worker-1', '6s crash db-1']);
   expect(answer).toMatch(/requests from users fail.* For users, the outage lasts [34]\.?\d* s\.$/);
 });
+
+test('the backlog that a pause has left is told at its longest, and is the example of what still goes wrong', async () => {
+  const { answer, keySteps } = await tryActions('balance-round-robin', [
+    '2s crash S2',
+    '10s pause S1',
+    '15s resume S1',
+  ]);
+  // A third of 100 requests a second, for 5 s.
+  expect(keySteps).toContainEqual(expect.objectContaining({ text: expect.stringMatching(/in a queue of 16[5-7]\./) }));
+  expect(answer).toMatch(/still go wrong.* in the queue at S1\.$/);
+});
+
+test('the steps of a frozen consumer in a system end with the one that takes over', async () => {
+  const steps = await stepsOf('system-checkout', ['5.1s pause billing-1']);
+  expect(steps.at(-1)).toBe('The new assignment gives billing-2 orders-0 and orders-1.');
+});
