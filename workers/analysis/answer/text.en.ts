@@ -130,7 +130,7 @@ export const texts = {
   'answer.work.offered': 'The number of new {work} goes from {before} to <b>{now}</b>.',
   'answer.work.more': '<b>{percent}% more</b> {work} are sent.',
   'answer.work.fewer': '<b>{percent}% fewer</b> {work} are sent.',
-  'answer.work.delay': 'On average, {work} take <b>{now}</b> instead of {before}.',
+  'answer.work.delay': 'On average, completed {work} take <b>{now}</b> instead of {before}.',
   'answer.work.longest': 'The longest wait of {work} is <b>{now}</b> instead of {before}.',
   'answer.outage.ends': '{count:The outage lasts|Several outages last a total of} <b>{time}</b>.',
   'answer.outage.ends-at': 'The outage ends at <b>{time}</b>.',

@@ -123,7 +123,7 @@ export const texts = {
   'answer.work.offered': '{work}数量从 {before} 变为 <b>{now}</b>。',
   'answer.work.more': '{work}数量<b>增加了 {percent}%</b>。',
   'answer.work.fewer': '{work}数量<b>减少了 {percent}%</b>。',
-  'answer.work.delay': '{work}平均耗时从 {before} 变为 <b>{now}</b>。',
+  'answer.work.delay': '{work}中，已完成的平均耗时从 {before} 变为 <b>{now}</b>。',
   'answer.work.longest': '{work}最长的一次等待从 {before} 变为 <b>{now}</b>。',
   'answer.outage.ends': '服务中断 {count} 次，共 <b>{time}</b>。',
   'answer.outage.ends-at': '中断在 <b>{time}</b> 时结束。',

@@ -292,11 +292,11 @@ function compareWork(runs: TwoRuns, found: readonly Finding[]): Told {
   const longest = waiting && isStuck ? undefined : wait;
   const words = { work: nameWork(told.group, findings), harm: nameHarm(told) };
   const sentence = longest?.sentence ?? { ...(waiting ?? sentenceOf(told, isStalled)), words };
-  const mayBeChance = sentence.key === 'answer.work.unharmed' && hasUnclearDelay(told);
-  const doubt: AnswerSentence[] = mayBeChance ? [{ key: 'answer.work.chance', args: {} }] : [];
+  const delayDiffers = sentence.key === 'answer.work.unharmed' && hasUnclearDelay(told);
+  const doubt: AnswerSentence[] = delayDiffers && !isStalled ? [{ key: 'answer.work.chance', args: {} }] : [];
   const others = listOthers(told, findings).map((other) => figureOf(other, findings));
   // Beside the rows of other groups, a row has to name its own.
-  const showsDelay = told.kind === 'slower' || mayBeChance;
+  const showsDelay = told.kind === 'slower' || delayDiffers;
   const own = others.length > 0 ? [figureOf(told, findings)] : listFigures(told, findings, showsDelay, unitsOf);
   const needsHeading = own.some(({ label }) => !label) && findings.some((each) => each.group.name !== told.group.name);
   return {

@@ -727,7 +727,7 @@ describe('a fault elsewhere is no part of an explanation', () => {
     await act(3000, { kind: 'crash', node: 'api-2' });
     await act(6375, { kind: 'cut', link: 'cache-db' });
     await act(22_375, { kind: 'restore', link: 'cache-db' });
-    expect(answerOf(await send(28_375, 'users'))).toBe('Failed after 10 s. At that time it was in the queue at db.');
+    expect(answerOf(await send(28_375, 'users'))).toBe('Failed after 10 s. When it failed, it was in the queue at db.');
   });
 
   test('of the harm that a later fault does', async () => {

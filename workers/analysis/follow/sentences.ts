@@ -61,8 +61,8 @@ export const shares = {
 export const facts = {
   queue: { en: 'It is still in the queue at {node}.', zh: '它还在 {node} 排队。' },
   work: { en: '{node} is still working on it.', zh: '{node} 还在处理它。' },
-  'queue-then': { en: 'At that time it was in the queue at {node}.', zh: '那时它还在 {node} 排队。' },
-  'work-then': { en: 'At that time {node} was still working on it.', zh: '那时 {node} 还在处理它。' },
+  'queue-then': { en: 'When it failed, it was in the queue at {node}.', zh: '失败时它还在 {node} 排队。' },
+  'work-then': { en: 'When it failed, {node} was still working on it.', zh: '失败时 {node} 还在处理它。' },
   held: { en: 'It has not got from {node} to {to}.', zh: '它从 {node} 发出后，还没到达 {to}。' },
   unsent: { en: 'It has not left {node}.', zh: '它还没有离开 {node}。' },
   awaited: { en: '{node} has to wait for the slower answer of {from}.', zh: '{node} 只好等 {from} 较慢的答复。' },
