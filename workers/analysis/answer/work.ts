@@ -273,6 +273,15 @@ function tellTurnedUp(usual: RunRecord, changed: RunRecord, { group }: Finding, 
   return count > 0 ? [sentence] : [];
 }
 
+/** A table names its group where its rows do not, and the run has others. */
+function nameTable(
+  rows: readonly ComparedFigure[],
+  { group: { name } }: Finding,
+  findings: readonly Finding[],
+): string {
+  return rows.some(({ label }) => !label) && findings.some(({ group }) => group.name !== name) ? name : '';
+}
+
 function compareWork(runs: TwoRuns, found: readonly Finding[]): Told {
   const [usual, changed] = readWork(runs);
   const unitsOf: UnitsOf = (group) => [
@@ -293,22 +302,20 @@ function compareWork(runs: TwoRuns, found: readonly Finding[]): Told {
   const words = { work: nameWork(told.group, findings), harm: nameHarm(told) };
   const sentence = longest?.sentence ?? { ...(waiting ?? sentenceOf(told, isStalled)), words };
   const delayDiffers = sentence.key === 'answer.work.unharmed' && hasUnclearDelay(told);
-  const doubt: AnswerSentence[] = delayDiffers && !isStalled ? [{ key: 'answer.work.chance', args: {} }] : [];
+  const doubt: AnswerSentence[] = delayDiffers ? [{ key: 'answer.work.chance', args: {} }] : [];
   const others = listOthers(told, findings).map((other) => figureOf(other, findings));
   // Beside the rows of other groups, a row has to name its own.
   const showsDelay = told.kind === 'slower' || delayDiffers;
   const own = others.length > 0 ? [figureOf(told, findings)] : listFigures(told, findings, showsDelay, unitsOf);
-  const needsHeading = own.some(({ label }) => !label) && findings.some((each) => each.group.name !== told.group.name);
   return {
     sentences: [
       sentence,
       ...tellLate(told, sentence),
       ...tellTurnedUp(usual, changed, told, findings),
-      ...doubt,
-      ...recovery,
+      ...(isStalled ? recovery : doubt),
     ],
     figures: [...own, ...others],
-    group: needsHeading ? told.group.name : '',
+    group: nameTable(own, told, findings),
     harm: longest?.harm ?? findHarm(told, sentence),
     harmed: longest?.group ?? told.group,
   };

@@ -3,6 +3,7 @@ import type { Setup } from '../../core/kernel/world.ts';
 import { STORY_WEIGHT } from '../../core/model/presentation/appearance.ts';
 import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
 import { hasLeadersAbove } from '../../core/model/presentation/layers.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import { covers } from '../../core/model/work/state.ts';
 import { deadlineAfter } from '../runs/run.ts';
@@ -31,6 +32,8 @@ export type Candidate = Worded & {
   /** A note of a layer below the subject, such as TCP under a broker. */
   readonly isBelow: boolean;
 };
+
+type Ranked = Candidate & { readonly rank: number };
 
 /** The stage does not draw what has an internal name, such as `__consumer_offsets`. */
 const isInternal = (name: unknown): boolean => typeof name === 'string' && name.startsWith('__');
@@ -109,10 +112,13 @@ function nearTo(action: Worded | undefined, { scenario }: Setup): (happening: Wo
 const isInCalm = ({ calm }: HappeningsRead, { source, event }: Worded): boolean =>
   source === 'note' && calm !== undefined && covers(calm, event.time);
 
-/**
- * One happening of each kind: the first that leads to the result, or else that is news, or else that follows the
- * action. A queue is told at its longest.
- */
+/** Within one rank the first happening stays, but a queue is told at its longest up to `until`. */
+function outranks(happening: Worded, rank: number, best: Ranked | undefined, until: Nanoseconds): boolean {
+  if (!best || rank !== best.rank) return rank > (best?.rank ?? -1);
+  return happening.event.time <= until && queueOf(happening) > queueOf(best);
+}
+
+/** One happening of each kind: the first that leads to the result, or else that is news, or else that follows the action. */
 export function listCandidates(
   run: HappeningsRead,
   others: readonly HappeningsRead[],
@@ -125,7 +131,7 @@ export function listCandidates(
   const action = run.happenings.find(({ source }) => source === 'action');
   const isNearAction = nearTo(action, setup);
   const answeredUntil = deadlineAfter(action?.event.time ?? 0, setup.scenario);
-  const best = new Map<string, Candidate & { readonly rank: number }>();
+  const best = new Map<string, Ranked>();
   for (const happening of run.happenings) {
     const { source, key, kind, event } = happening;
     const note = notes.get(key);
@@ -142,9 +148,7 @@ export function listCandidates(
     const rank = rankInKind(happening, action, news, inResult);
     // A later action of the same kind is a step of its own.
     const group = source === 'action' && event.time === action?.event.time ? `first ${kind}` : kind;
-    const rival = best.get(group);
-    const isLonger = rival && queueOf(happening) > queueOf(rival) && event.time <= answeredUntil;
-    if (rival && (rank < rival.rank || (rank === rival.rank && !isLonger))) continue;
+    if (!outranks(happening, rank, best.get(group), answeredUntil)) continue;
     const score = weight + news * NEWS_BONUS;
     best.set(group, { ...happening, rank, score, counterpart, isNews: news + inResult > 0, isBelow: !!note?.isBelow });
   }

@@ -1,12 +1,14 @@
+import type { TapeEvent } from '../../../core/model/event.ts';
 import type { UnitTrace, TracedNote, Tracer } from '../../../core/model/presentation/tracer.ts';
-import type { NodeId } from '../../../core/model/topology.ts';
 import { holdsObject } from '../../../core/util/json-search.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { balancerRoles, queued } from '../../shared/tracers/requests.ts';
 import { spanOf } from './trace.ts';
 
-const callOf = (message: Json): string | null =>
-  isObject(message) && 'request' in message ? spanOf(String(message['client']), Number(message['request'])) : null;
+function callOf(message: Json): string | null {
+  const { client, request } = isObject(message) ? message : {};
+  return typeof client === 'string' && typeof request === 'number' ? spanOf(client, request) : null;
+}
 
 function markRetry(note: TracedNote): TracedNote {
   const { form, ...args } = note.args;
@@ -35,19 +37,28 @@ function markGoingOn(notes: readonly TracedNote[]): readonly TracedNote[] {
   return [...callees.map((to) => ({ key: 'request.goes-on', args: { to } })), ...notes];
 }
 
-/** A request's copy at a node is named by the call that has brought it there. */
+const listSlot = (notes: readonly TracedNote[], slot: string): string[] =>
+  notes.map(({ args }) => args[slot]).filter((value) => typeof value === 'string');
+
+/** The calls that an event receives, sends or has notes about. */
+function listCalls({ input, effects }: TapeEvent, notes: readonly TracedNote[]): string[] {
+  const packets = [input, ...effects].filter((each) => each.kind === 'send' || each.kind === 'receive');
+  const named = [...packets.map(({ message }) => message), ...notes.map(({ args }) => args)];
+  return named.flatMap((each) => callOf(each) ?? []);
+}
+
+/** Names a request's copy at a node by the call that has brought it there. */
 function watchCopies() {
   /** By a caller and its open call. The late answer to a call that it has given up belongs to none of its copies. */
   const parents = new Map<string, string>();
-  return (node: NodeId | null, notes: readonly TracedNote[], calls: readonly unknown[]): string | undefined => {
-    const [call] = [...notes.flatMap(({ args }) => args['span'] ?? []), ...calls];
-    const known = call && (parents.get(`${node} ${String(call)}`) ?? call);
+  return ({ node }: TapeEvent, notes: readonly TracedNote[], call: string | undefined): string | undefined => {
+    const copy = listSlot(notes, 'parent').at(-1) ?? parents.get(`${node} ${call}`) ?? call;
     for (const { key, args } of notes) {
       const name = `${node} ${String(args['span'])}`;
       if (key === 'service.call') parents.set(name, String(args['parent']));
       if (key === 'service.return') parents.delete(name);
     }
-    return (notes.findLast(({ args }) => 'parent' in args)?.args['parent'] ?? known) as string | undefined;
+    return copy;
   };
 }
 
@@ -62,20 +73,16 @@ function trace(key: string): UnitTrace {
     get copy() {
       return copy;
     },
-    read(notes, { process, node, input, effects }) {
+    read(notes, event) {
+      const { process, node, effects } = event;
       copy = undefined;
       if (process !== 'service') return [];
       for (const effect of effects) {
         if (effect.kind === 'send' && namesIt(effect.message)) calls.add(callOf(effect.message));
       }
       const named = notes.filter(({ args }) => namesIt(args) || calls.has(callOf(args))).map(markRetry);
-      const messages = [input, ...effects].flatMap((each) =>
-        each.kind === 'send' || each.kind === 'receive' ? [each.message] : [],
-      );
-      const ownCalls = [...messages, ...named.map(({ args }) => args)]
-        .map(callOf)
-        .filter((call) => call && calls.has(call));
-      copy = findCopy(node, named, ownCalls);
+      const call = listSlot(named, 'span')[0] ?? listCalls(event, named).find((each) => calls.has(each));
+      copy = findCopy(event, named, call);
       const made = named.filter((note) => note.key === 'service.call');
       if (made.length > 1) for (const { args } of made) calledTogether.add(args['to']);
       const own = markFanOut(markGoingOn(named), calledTogether);
