@@ -125,6 +125,33 @@ describe('a retry that waits behind its first attempt', () => {
   });
 });
 
+async function followFirst(parts: string) {
+  const { follow } = await open(readShort(parts, registry).scenario);
+  return (await follow({ example: 'slowest', from: 0, to: 3 * SECOND }))!;
+}
+
+test('a node that ends one copy of a request as it begins the next has done both', async () => {
+  const followed = await followFirst(`parts:
+  users: { is: clients, trace: 0.1s, calls: api, timeout: 60s }
+  api: { is: service, steps: [{ parallel: [db, db] }, { call: pay }] }
+  db: { is: service, workers: 1, work: 50ms, distribution: constant }
+  pay: { is: service }
+events: [{ at: 0s, pause: pay }]`);
+  expect(answerOf(followed)).not.toContain('db');
+  expect(followed.spans.at(-1)).toMatchObject({ where: 'pay', kind: 'wait' });
+});
+
+test('a cache that answers two attempts at once does not hide the timeout of the first', async () => {
+  const followed = await followFirst(`parts:
+  users: { is: clients, trace: 0.1s, calls: api, timeout: 400ms, retries: 1, keys: 1 }
+  api: { is: service, calls: cache }
+  cache: { is: cache, keys: 1, coalescing: true, calls: db }
+  db: { is: database, work: 600ms, distribution: constant }`);
+  expect(sumOf({ ...followed, spans: followed.spans.filter(({ where }) => where === 'users') })).toBeGreaterThan(
+    400 * MILLISECOND,
+  );
+});
+
 test('a write to a frozen leader waits unread, and one that outlives its leader waits for the election', async () => {
   const frozen = await open('raft-election');
   await frozen.act(900, { kind: 'pause', node: 'S4' });

@@ -2,19 +2,26 @@
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import { originalPacketId, type Flight, type PacketId } from '../../core/model/packet.ts';
-import type { UnitTrace, Tracer } from '../../core/model/presentation/tracer.ts';
+import type { TracedNote, UnitTrace, Tracer } from '../../core/model/presentation/tracer.ts';
 import type { NodeId } from '../../core/model/topology.ts';
+import type { Json } from '../../core/util/json.ts';
 import { holdsObject } from '../../core/util/json-search.ts';
+import { grouped } from '../../core/util/list.ts';
 import { happeningsOf, type Happening } from '../key-steps/happenings.ts';
 
 type Activity = 'queue' | 'work';
 
-export type Departure = { readonly packet: PacketId; readonly to: NodeId; readonly flight: Flight | null };
+export type Departure = {
+  readonly packet: PacketId;
+  readonly to: NodeId;
+  readonly flight: Flight | null;
+  readonly message?: Json;
+};
 
 export type UnitVisit = {
   readonly event: TapeEvent;
   readonly node: NodeId | null;
-  /** See `UnitTrace.copy`. */
+  /** See `TracedNote`. */
   readonly copy: string;
   readonly happenings: readonly Happening[];
   readonly departures: readonly Departure[];
@@ -29,6 +36,12 @@ export type UnitVisit = {
 };
 
 const placeOf = ({ node, copy }: Pick<UnitVisit, 'node' | 'copy'>): string => `${node} ${copy}`;
+
+/** A note that names no copy is about that of the note before it. */
+function groupByCopy(notes: readonly TracedNote[], first: string): ReadonlyMap<string, readonly TracedNote[]> {
+  let last = first;
+  return grouped(notes, ({ copy }) => (last = copy ?? last));
+}
 
 export class Trail {
   readonly visits: UnitVisit[] = [];
@@ -51,7 +64,7 @@ export class Trail {
     this.roles = roles;
   }
 
-  /** Adds a visit if the event concerns the unit. @param isEnd the event ends the unit */
+  /** Adds a visit for each copy of the unit that the event concerns. @param isEnd the event ends the unit */
   see(event: TapeEvent, kernel: Kernel, isEnd = false): void {
     const all = happeningsOf(event, kernel);
     const notes = this.trace.read(
@@ -64,24 +77,51 @@ export class Trail {
     if (notes.length > 0) this.#adoptReply(event);
     const arrival = this.#findArrival(event);
     const departures = this.#listDepartures(event, kernel, arrival);
-    const happenings = [
-      ...(arrival ? all.filter(({ source }) => source === 'lost') : []),
-      ...notes.map((note): Happening => ({ source: 'note', ...note, event })),
-    ];
-    if (!arrival && departures.length + happenings.length === 0) return;
-    const { node } = event;
-    const copy = this.trace.copy ?? this.#atNode.get(node)?.copy ?? '';
+    if (!arrival && departures.length + notes.length === 0) return;
+    const first = this.#findFirstCopy(event, notes);
+    const lost = arrival ? all.filter(({ source }) => source === 'lost') : [];
+    const notesByCopy = groupByCopy(notes, first);
+    const departuresByCopy = grouped(
+      departures,
+      ({ message = null }) => this.trace.copyOf?.(message, event.node) ?? first,
+    );
+    for (const copy of new Set([...(arrival ? [first] : []), ...notesByCopy.keys(), ...departuresByCopy.keys()])) {
+      const own = (notesByCopy.get(copy) ?? []).map((note): Happening => ({ source: 'note', ...note, event }));
+      const isFirst = copy === first;
+      this.#addVisit(kernel, {
+        event,
+        copy,
+        happenings: isFirst ? [...lost, ...own] : own,
+        departures: departuresByCopy.get(copy) ?? [],
+        arrival: isFirst ? arrival : undefined,
+      });
+    }
+  }
+
+  /** The copy that an event begins with: that of its first note or its packet, or else the one that has set its timer. */
+  #findFirstCopy({ input, node, cause }: TapeEvent, notes: readonly TracedNote[]): string {
+    const received = input.kind === 'receive' ? this.trace.copyOf?.(input.message, node) : undefined;
+    const named = notes.find(({ copy }) => copy !== undefined)?.copy;
+    if (received !== undefined) return named ?? received;
+    const setter =
+      this.trace.copyOf && this.visits.findLast((visit) => visit.node === node && visit.event.event === cause);
+    return notes[0]?.copy ?? setter?.copy ?? named ?? this.#atNode.get(node)?.copy ?? '';
+  }
+
+  #addVisit(kernel: Kernel, part: Pick<UnitVisit, 'event' | 'copy' | 'happenings' | 'departures' | 'arrival'>): void {
+    const {
+      event: { node },
+      copy,
+      happenings,
+      arrival,
+    } = part;
     const last = this.#atPlace.get(placeOf({ node, copy }));
     const activity = this.#activityAfter(last, happenings);
     const previous = arrival ? this.senders.get(arrival.packet) : this.#findLastPlace(node, last, activity);
     this.#add({
-      event,
+      ...part,
       node,
-      copy,
-      happenings,
-      departures,
       previous,
-      arrival,
       isPaused: node !== null && kernel.worldView.isPaused(node),
       label: this.trace.label?.(),
       // A duplicate that arrives does not interrupt the work on the first copy.
@@ -158,7 +198,8 @@ export class Trail {
   #findArrival({ input, cause, node }: TapeEvent): Departure | undefined {
     // At a paused node, an event does not name the packet that waits.
     if (input.kind === 'wait' && input.what === 'message') {
-      return this.visits.findLast(({ event }) => event.event === cause)?.departures.find(({ to }) => to === node);
+      const sent = this.visits.flatMap(({ event, departures }) => (event.event === cause ? departures : []));
+      return sent.find(({ to }) => to === node);
     }
     if (!('packet' in input)) return undefined;
     // A connection that ends reports all that it had no acknowledgement for.

@@ -6,7 +6,8 @@ import type { NodeId } from '../topology.ts';
 import type { InEachLanguage } from './language.ts';
 import type { StageView } from './stage-view.ts';
 
-export type TracedNote = { readonly key: string; readonly args: NoteArgs };
+/** `copy`: after a retry, or with parallel calls, one node may hold several copies of a unit. */
+export type TracedNote = { readonly key: string; readonly args: NoteArgs; readonly copy?: string | undefined };
 
 export type Send = Extract<Effect, { kind: 'send' }>;
 
@@ -16,8 +17,8 @@ export type UnitTrace = {
   read(notes: readonly TracedNote[], event: TapeEvent, worldView: WorldView): readonly TracedNote[];
   /** Whether a message of the event that was just read carries the unit, or the answer to it. */
   carries(send: Send, event: TapeEvent, worldView: WorldView): boolean;
-  /** Which copy the event that was just read is about: after a retry, one node may hold several. Default: its latest. */
-  readonly copy?: string | undefined;
+  /** The `copy` that sends or receives a message at a node. */
+  copyOf?(message: Json, node: NodeId | null): string | undefined;
   /** An answer to its sender ends it, whatever becomes of its other copies. */
   readonly endsAtSender?: true;
   /** Whether its story goes on after the account has closed it, as that of an entry that is yet to be overwritten. */

@@ -1,5 +1,6 @@
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { UnitTrace, TracedNote, Tracer } from '../../../core/model/presentation/tracer.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { holdsObject } from '../../../core/util/json-search.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { balancerRoles, queued } from '../../shared/tracers/requests.ts';
@@ -12,15 +13,15 @@ function callOf(message: Json): string | null {
 
 function markRetry(note: TracedNote): TracedNote {
   const { form, ...args } = note.args;
-  return note.key === 'service.call' && form === 'again' ? { key: 'request.retries', args } : note;
+  return note.key === 'service.call' && form === 'again' ? { ...note, key: 'request.retries', args } : note;
 }
 
 /** Renames notes about parallel `callees` to `fan-out.*`, so that their calls, work and answers are one step each. */
 function markFanOut(notes: readonly TracedNote[], callees: ReadonlySet<unknown>): TracedNote[] {
-  return notes.map(({ key, args }) => {
+  return notes.map(({ key, args, copy }) => {
     const callee =
       key === 'service.call' ? args['to'] : ['service.work', 'service.answer'].includes(key) && args['node'];
-    return { key: callees.has(callee) && !args['form'] ? key.replace('service', 'fan-out') : key, args };
+    return { key: callees.has(callee) && !args['form'] ? key.replace('service', 'fan-out') : key, args, copy };
   });
 }
 
@@ -37,59 +38,58 @@ function markGoingOn(notes: readonly TracedNote[]): readonly TracedNote[] {
   return [...callees.map((to) => ({ key: 'request.goes-on', args: { to } })), ...notes];
 }
 
-const listSlot = (notes: readonly TracedNote[], slot: string): string[] =>
-  notes.map(({ args }) => args[slot]).filter((value) => typeof value === 'string');
-
-/** The calls that an event receives, sends or has notes about. */
-function listCalls({ input, effects }: TapeEvent, notes: readonly TracedNote[]): string[] {
-  const packets = [input, ...effects].filter((each) => each.kind === 'send' || each.kind === 'receive');
-  const named = [...packets.map(({ message }) => message), ...notes.map(({ args }) => args)];
-  return named.flatMap((each) => callOf(each) ?? []);
+/** The call that a note is about. That of an answer is named only by the response that follows it. */
+function callOfNote({ key, args }: TracedNote, { effects }: TapeEvent): string | null {
+  if (typeof args['span'] === 'string') return args['span'];
+  if (key !== 'service.answer' && key !== 'service.refuse') return callOf(args);
+  const at = effects.findIndex((effect) => effect.kind === 'note' && effect.args === args);
+  return callOf(effects.slice(at).find((effect) => effect.kind === 'send')?.message ?? null);
 }
 
-/** Names a request's copy at a node by the call that has brought it there. */
-function watchCopies() {
+/** Names each copy of a request at a node by the call that has brought it there. */
+class Copies {
   /** By a caller and its open call. The late answer to a call that it has given up belongs to none of its copies. */
-  const parents = new Map<string, string>();
-  return ({ node }: TapeEvent, notes: readonly TracedNote[], call: string | undefined): string | undefined => {
-    const copy = listSlot(notes, 'parent').at(-1) ?? parents.get(`${node} ${call}`) ?? call;
-    for (const { key, args } of notes) {
-      const name = `${node} ${String(args['span'])}`;
-      if (key === 'service.call') parents.set(name, String(args['parent']));
-      if (key === 'service.return') parents.delete(name);
-    }
-    return copy;
-  };
+  readonly #parents = new Map<string, string>();
+
+  ofCall(call: string | null, node: NodeId | null): string | undefined {
+    return call === null ? undefined : (this.#parents.get(`${node} ${call}`) ?? call);
+  }
+
+  mark(note: TracedNote, event: TapeEvent): TracedNote {
+    const { parent } = note.args;
+    const call = callOfNote(note, event);
+    const copy = typeof parent === 'string' ? parent : this.ofCall(call, event.node);
+    if (note.key === 'service.call') this.#parents.set(`${event.node} ${call}`, copy!);
+    if (note.key === 'service.return') this.#parents.delete(`${event.node} ${call}`);
+    return { ...note, copy };
+  }
 }
 
 /** Follows the request with the trace id `key`. Notes and calls name that id, but a response names only its call. */
 function trace(key: string): UnitTrace {
   const calls = new Set<string | null>();
   const calledTogether = new Set<unknown>();
+  const copies = new Copies();
   const namesIt = (value: Json): boolean => holdsObject(value, (fields) => fields['trace'] === key);
-  const findCopy = watchCopies();
-  let copy: string | undefined;
+  const carries = (message: Json): boolean => calls.has(callOf(message));
   return {
-    get copy() {
-      return copy;
-    },
     read(notes, event) {
       const { process, node, effects } = event;
-      copy = undefined;
       if (process !== 'service') return [];
       for (const effect of effects) {
         if (effect.kind === 'send' && namesIt(effect.message)) calls.add(callOf(effect.message));
       }
-      const named = notes.filter(({ args }) => namesIt(args) || calls.has(callOf(args))).map(markRetry);
-      const call = listSlot(named, 'span')[0] ?? listCalls(event, named).find((each) => calls.has(each));
-      copy = findCopy(event, named, call);
+      const named = notes
+        .filter(({ args }) => namesIt(args) || carries(args))
+        .map((note) => markRetry(copies.mark(note, event)));
       const made = named.filter((note) => note.key === 'service.call');
       if (made.length > 1) for (const { args } of made) calledTogether.add(args['to']);
       const own = markFanOut(markGoingOn(named), calledTogether);
       const publishes = effects.some((effect) => effect.kind === 'tell' && namesIt(effect.data));
       return publishes ? [...own, { key: 'request.publishes', args: { node } }] : own;
     },
-    carries: ({ message }) => calls.has(callOf(message)),
+    carries: ({ message }) => carries(message),
+    copyOf: (message, node) => (carries(message) ? copies.ofCall(callOf(message), node) : undefined),
   };
 }
 
