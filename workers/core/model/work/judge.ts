@@ -3,7 +3,16 @@
  * or misses its deadline. Units wait in a queue (`line`) until they have ended or are overdue, and are then scored and
  * forgotten, so memory is bounded by the units offered within one deadline.
  */
-import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, tableValues, type Table } from '../../util/table.ts';
+import {
+  emptyTable,
+  tableChunks,
+  tableFirst,
+  tableGet,
+  tableRemove,
+  tableSet,
+  tableValues,
+  type Table,
+} from '../../util/table.ts';
 import { SECOND, type Nanoseconds } from '../time.ts';
 import { hasFaultBetween, type Fault } from './outages.ts';
 import { isGrowing } from './queue.ts';
@@ -294,23 +303,31 @@ export type Verdict = {
   readonly overdueAt: (units: Units) => Nanoseconds;
 };
 
-/** The open units in `line` that have waited longer than `wait`. */
-function listWaiting(history: History, wait: Nanoseconds, now: Nanoseconds): Units[] {
-  return tableValues(history.line).filter((units) => !hasEnded(units) && ageOf(history, units, now) > wait);
+/** The open units that have waited longer than `wait`. Only the younger ones are visited: a backlog may be large. */
+function countWaiting(history: History, wait: Nanoseconds, now: Nanoseconds): number {
+  let count = history.open;
+  for (const { values } of tableChunks(history.line, true)) {
+    const young = values.filter((units) => ageOf(history, units, now) <= wait);
+    count -= countUnits(young.filter((units) => !hasEnded(units)));
+    if (young.length < values.length) break;
+  }
+  return count;
 }
 
 /** Whether a growing backlog counts as late already, since the run may end before it reaches the deadline. */
 function isLateInAdvance(history: History, now: Nanoseconds): boolean {
-  const { terms, offers, open, overdue } = history;
-  if (terms.overdueAfter !== null || !isGrowing(open, offers)) return false;
-  const countWaiting = (wait: Nanoseconds): number => overdue + countUnits(listWaiting(history, wait, now));
-  return isGrowing(countWaiting(terms.unloaded), offers) && countWaiting(Math.max(terms.unloaded, DEADLINE_MIN)) > 0;
+  const { terms, offers, open } = history;
+  return (
+    terms.overdueAfter === null &&
+    isGrowing(open, offers) &&
+    isGrowing(countWaiting(history, terms.unloaded, now), offers) &&
+    countWaiting(history, DEADLINE_MIN, now) > 0
+  );
 }
 
-/** The units that are overdue at a time, if nothing happens until then. */
-export function countOverdue(history: History, time: Nanoseconds): number {
-  const wait = isLateInAdvance(history, time) ? history.terms.unloaded : deadlineOf(history.terms);
-  return history.overdue + countUnits(listWaiting(history, wait, time));
+/** The overdue units of a history that is advanced to `now`. */
+export function countOverdue(history: History, now: Nanoseconds): number {
+  return isLateInAdvance(history, now) ? countWaiting(history, history.terms.unloaded, now) : history.overdue;
 }
 
 /** The score including the units that are not scored yet, as far as they can be judged. */

@@ -12,7 +12,7 @@ import {
   type AccountRules,
   type Agreement,
 } from './account.ts';
-import { countOverdue, DEADLINE_MIN, deadlineOf, judge, type Units } from './judge.ts';
+import { advance, copyHistory, countOverdue, DEADLINE_MIN, deadlineOf, judge, type Units } from './judge.ts';
 import { outcomesSince, type Outcomes, type WorkCounts } from './measure.ts';
 import { causeOf, periodsOf, type RunOutage } from './outages.ts';
 import type { GroupOutage, Span } from './score.ts';
@@ -48,14 +48,18 @@ export type AccountReading = {
   readonly unavailable: readonly RunOutage[];
 };
 
-const totalsOf = (tally: Tally | undefined, time: Nanoseconds): TotalsBefore | undefined =>
-  tally && { ...tally, overdue: countOverdue(tally.history, time) };
+function totalsAt(tally: Tally | undefined, time: Nanoseconds): TotalsBefore | undefined {
+  if (!tally) return undefined;
+  const history = copyHistory(tally.history);
+  advance(history, time);
+  return { ...tally, overdue: countOverdue(history, time) };
+}
 
 /** The totals at the start of the sliding window. */
 function totalsBeforeWindow(tally: Tally, time: Nanoseconds, window: Nanoseconds): TotalsBefore | undefined {
   const start = windowStart(time, window);
   if (time < window) return undefined;
-  return tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? totalsOf(tally, time);
+  return tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? totalsAt(tally, time);
 }
 
 /** Caps a recent percentile, whose bucket may end above every delay of its period. */
@@ -80,7 +84,7 @@ export function readAccount(
     recent,
     groups: groups.map(({ group, draft: { tally } }) => {
       const before = start
-        ? totalsOf(tableGet(start.account.groups, group), start.from - 1)
+        ? totalsAt(tableGet(start.account.groups, group), start.from - 1)
         : totalsBeforeWindow(tally, time, rules.window);
       const max = longestSince(tally, { from: start?.from ?? recent.from + 1, to: time }, rules.window);
       return readGroup(group, tally, open.get(group)!, { ...recent, before, max });
