@@ -239,6 +239,6 @@ test('after an action in two runs, no two steps differ only in a number', async 
   for (const { run } of [a, b]) await simulator.branch(run, 0, crash);
   const { steps } = (await simulator.keySteps(a.run, 1, { run: b.run, branch: 1 }))!;
   expect(steps.filter(({ sentence }) => JSON.stringify(sentence).includes('print is down'))).toMatchObject([
-    { run: 'A', inRunB: { run: 'B', sentence: { en: expect.stringContaining('print is down') } } },
+    { run: 'A', inRunB: { run: 'B', reason: null, sentence: { en: expect.stringContaining('print is down') } } },
   ]);
 });

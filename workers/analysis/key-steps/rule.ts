@@ -154,8 +154,10 @@ function joinRuns([a = [], b]: readonly (readonly KeyStep[])[], hasAction: boole
     steps.find((other) => hasAction && withoutNumbers(other) === withoutNumbers(step));
   const ofA = a.map((step): KeyStep => {
     if (isIn(b, step)) return { ...step, run: null };
-    const inRunB = findLike(b, step);
-    return { ...step, run: 'A', ...(inRunB && { inRunB: { ...inRunB, run: 'B' } }) };
+    const like = findLike(b, step);
+    if (!like) return { ...step, run: 'A' };
+    const reason = isSameJson(like.reason, step.reason) ? null : like.reason;
+    return { ...step, run: 'A', inRunB: { ...like, run: 'B', reason } };
   });
   const onlyInB = b.filter((step) => !isIn(a, step) && !findLike(a, step));
   return [...ofA, ...onlyInB.map((step): KeyStep => ({ ...step, run: 'B' }))];
