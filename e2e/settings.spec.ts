@@ -1,7 +1,7 @@
 // Settings before a run: by their names, from what is set now, and back to what the scenario has.
 import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
-import { answerCard, button, goTo, node, openScenario, settle, undoButton, WORK } from './support/person.ts';
+import { answerCard, button, goTo, node, openScenario, reload, settle, undoButton, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 async function settings(page: Page): Promise<Locator> {
@@ -77,6 +77,11 @@ test('of two runs, each keeps the policy that was chosen in it', async ({ page }
   await runAnew(page, dialog);
   await expect(run('A').getByRole('button', { name: /^policy: / })).toHaveAccessibleName('policy: Random');
   await expect(run('B').getByRole('button', { name: /^policy: / })).toHaveAccessibleName('policy: Maglev');
+
+  // The change of both runs is still one action after a reload.
+  await reload(page);
+  await undoButton(page).click();
+  await expect(undoButton(page)).toHaveAccessibleName(/Set the policy to Random/, WORK);
 });
 
 test('a setting of one of two runs is an action of that run, and keeps the earlier ones', async ({ page }) => {

@@ -38,12 +38,12 @@ export function isSame(parameter: Parameter, one: FormValues, other: FormValues)
 
 /** @param live the values set during the run. The request names each of them, also where the form has reset it. */
 export function requestOf(scenario: Scenario, seed: string, typed: FormValues, live: JsonObject = {}): OpenRequest {
-  const reset = Object.entries(parameterValues(scenario)).filter(([name]) => name in live);
+  const initial = Object.entries(parameterValues(scenario)).filter(([name]) => name in live);
   // Disabled rules are passed separately, so clear the old ones, which may be enabled again.
   return {
     scenario: { ...scenario, bugs: [] },
     seed: /^\d+$/.test(seed.trim()) ? Number(seed) : Number.NaN,
-    set: { ...Object.fromEntries(reset), ...changedValues(scenario, typed) },
+    set: { ...Object.fromEntries(initial), ...changedValues(scenario, typed) },
   };
 }
 
@@ -60,7 +60,7 @@ export function editOf(scenario: Scenario, request: OpenRequest): BranchEdit | '
 
 /**
  * What a request changes in the run beside: all but the settings in which the two may differ.
- * @param live the values set during that run, from which it then starts
+ * @param live the values set during that run, from which it starts if it has to start again
  */
 export function editsBeside(
   scenario: Scenario,
@@ -68,8 +68,9 @@ export function editsBeside(
   live: JsonObject = {},
 ): BranchEdit[] {
   const compared = comparedParameters(scenario);
-  const common = Object.entries(set).filter(([name]) => !compared.includes(name));
-  const edit = editOf(scenario, { ...request, set: { ...live, ...Object.fromEntries(common) } });
+  const common = Object.fromEntries(Object.entries(set).filter(([name]) => !compared.includes(name)));
+  if (editOf(scenario, { ...request, set: common }) === 'unchanged') return [];
+  const edit = editOf(scenario, { ...request, set: { ...live, ...common } });
   return edit && edit !== 'unchanged' ? [edit] : [];
 }
 
