@@ -1,7 +1,7 @@
 /** Finds the facts that explain a unit's fate. */
 import type { DelaySpan } from '../../core/contract/follow.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import { isLostToFault, type Happening } from '../key-steps/happenings.ts';
+import { isLostAt, isLostToFault, type Happening } from '../key-steps/happenings.ts';
 import { formatDelay } from '../runs/effect/words.ts';
 import { listFaults, listFaultsNamed, namesAny, type WordedFact } from './faults.ts';
 import { facts, shares } from './sentences.ts';
@@ -35,7 +35,7 @@ export const listChecks = ({ visits }: Trail) => happeningsIn(visits).filter(({ 
 
 /** With suspects, only their faults may explain a delay. */
 const mayExplain = (obstacle: Happening, { suspects }: UnitStory): boolean =>
-  suspects.length === 0 || namesAny(obstacle, suspects);
+  suspects.length === 0 || (isLostToFault(obstacle) ? isLostAt(obstacle, suspects) : namesAny(obstacle, suspects));
 
 /** Names the largest share of the delay, with an obstacle, or else the faults at the unit's start. */
 function explainDelay(story: UnitStory): FateReason[] {
@@ -120,9 +120,11 @@ function withoutPassed(visits: readonly UnitVisit[], { trail, spans, suspects }:
   return visits.filter((visit) => visit.happenings.some((each) => namesAny(each, suspects)) || !isPassed(visit));
 }
 
-/** A random loss is not the reason where other copies meet a fault. */
-function withoutChance(obstacles: Happening[]): Happening[] {
-  return obstacles.some(isLostToFault) ? obstacles.filter(({ key }) => key !== 'lost.loss') : obstacles;
+/** A random loss is not the reason where other copies meet a fault, nor is another fault where they meet a suspect. */
+function withoutLesserLosses(obstacles: Happening[], { suspects }: UnitStory): Happening[] {
+  const meetsSuspect = obstacles.some((each) => isLostAt(each, suspects));
+  const own = obstacles.filter((each) => !meetsSuspect || !isLostToFault(each) || isLostAt(each, suspects));
+  return own.some(isLostToFault) ? own.filter(({ key }) => key !== 'lost.loss') : own;
 }
 
 /**
@@ -148,7 +150,7 @@ export function explainFailure(story: UnitStory, kernel: Kernel, hasEnded: boole
   );
   const isAnswered = answerLostAt >= 0 && trail.trace.endsAtSender;
   const searched = withoutPassed(isAnswered ? visits.slice(answerLostAt) : notMadeGood, story);
-  const [obstacle, ...later] = withoutChance(listObstacles(searched, trail));
+  const [obstacle, ...later] = withoutLesserLosses(listObstacles(searched, trail), story);
   const isFinal = ({ source, event }: Happening): boolean =>
     hasEnded && source === 'note' && event === visits.at(-1)?.event;
   const end = later.findLast(

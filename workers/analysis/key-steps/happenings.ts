@@ -22,6 +22,10 @@ export type Happening = {
 export const isLostToFault = ({ key }: Happening): boolean =>
   ['lost.cut', 'lost.receiver-down', 'lost.paused'].includes(key);
 
+/** Whether a packet is lost to the fault of one of these nodes or links. */
+export const isLostAt = (happening: Happening, places: readonly unknown[]): boolean =>
+  isLostToFault(happening) && places.includes(happening.args[happening.key === 'lost.cut' ? 'link' : 'node']);
+
 /** The smaller side, if these links were all that joined two halves of the network, and those are not two single nodes. */
 function sideCutOff(cut: readonly LinkId[], { links }: World): NodeId[] | null {
   const present = links.filter(({ removed }) => !removed);

@@ -113,6 +113,6 @@ export function* readWithAndWithout(
   const unchanged = yield* action?.unedited ? start(action.unedited) : start(tape, earlier);
   const without = yield* read(unchanged, sentences, run.until);
   const results = action ? listResults(changed, unchanged, run.until) : [];
-  const result = results.find(({ isUnchanged }) => !isUnchanged)?.sentence?.args;
+  const { before: _ofOtherRun, ...result } = results.find(({ isUnchanged }) => !isUnchanged)?.sentence?.args ?? {};
   return { setup, action, run: { ...run, result }, without };
 }

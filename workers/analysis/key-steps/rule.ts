@@ -11,7 +11,7 @@ import { findUnmetNeed } from '../runs/changed-settings.ts';
 import type { Period } from '../runs/recorder.ts';
 import { chooseBest, listCandidates, withoutRoutine, withRepetition, type Candidate } from './candidates.ts';
 import { narrowToMembers, type ChangedMembers } from './changed-members.ts';
-import { isLostToFault } from './happenings.ts';
+import { isLostAt, isLostToFault } from './happenings.ts';
 import { happensAnyway, hasEqual, occursIn } from './news.ts';
 import { keepOnly, readWithAndWithout, type Action, type ComparedRun } from './reading.ts';
 import { asEarlierAction, asScripted, asUsual, changesNothing, isIgnored, usuallyAt } from './sentences.ts';
@@ -47,9 +47,8 @@ function withoutOldNews(compared: ComparedRun, action: Action, { findOldNews = [
   const isUsual = (each: Worded): boolean => !!without && hasEqual(without, each);
   const old = new Set(findOldNews.flatMap((find) => find(run.happenings, isUsual)));
   const own = run.happenings.filter((each) => isOwnAction(each, action));
-  const hit = new Set<unknown>(own.flatMap(({ args }) => args['node'] ?? args['link'] ?? []));
-  const isKept = (each: Worded): boolean =>
-    !old.has(each) && (!isLostToFault(each) || hit.has(each.args[each.key === 'lost.cut' ? 'link' : 'node']));
+  const hit = own.flatMap(({ args }) => args['node'] ?? args['link'] ?? []);
+  const isKept = (each: Worded): boolean => !old.has(each) && (!isLostToFault(each) || isLostAt(each, hit));
   // The other run loses the same old news, or new notes of that kind would seem usual.
   const isOld = occursIn({ ...run, happenings: run.happenings.filter((each) => old.has(each)) });
   const rest = without && keepOnly(without, (each) => isKept(each) && !isOld(each));

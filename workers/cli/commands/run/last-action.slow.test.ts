@@ -560,7 +560,7 @@ test('the steps of a consumer’s crash end with all partitions that it has read
 
 test('the answer to a consumer’s crash names only the partitions that change their reader', async () => {
   expect(await answerTo('broker-partitions', ['300ms crash c1'])).toContain(
-    'c2 ends up reading orders-0, orders-1 as well.',
+    'c2 ends up reading orders-0, orders-1, unlike without the change.',
   );
 });
 
@@ -605,4 +605,14 @@ test('the backlog that a pause has left is told at its longest, and is the examp
 test('the steps of a frozen consumer in a system end with the one that takes over', async () => {
   const steps = await stepsOf('system-checkout', ['5.1s pause billing-1']);
   expect(steps.at(-1)).toBe('The new assignment gives billing-2 orders-0 and orders-1.');
+});
+
+test('a frozen proposer is not said to fail by its packet to an acceptor that had crashed before', async () => {
+  const answer = await answerTo('paxos-round', ['12ms crash S3', '15ms pause S1']);
+  expect(answer).toMatch(/^One of the affected proposals began at 10 ms: The frozen S1 does not read it\./);
+});
+
+test('the steps of a search lead to the new distance, and not to a node that lies at the old one', async () => {
+  const steps = await stepsOf('routing-textbook', ['1s cut w-y', '2s cost u-x 6', '3s crash x']);
+  expect(steps).toContain('y is reached via z, at distance 12.');
 });
