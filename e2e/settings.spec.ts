@@ -77,11 +77,6 @@ test('of two runs, each keeps the policy that was chosen in it', async ({ page }
   await runAnew(page, dialog);
   await expect(run('A').getByRole('button', { name: /^policy: / })).toHaveAccessibleName('policy: Random');
   await expect(run('B').getByRole('button', { name: /^policy: / })).toHaveAccessibleName('policy: Maglev');
-
-  // The change of both runs is still one action after a reload.
-  await reload(page);
-  await undoButton(page).click();
-  await expect(undoButton(page)).toHaveAccessibleName(/Set the policy to Random/, WORK);
 });
 
 test('a setting of one of two runs is an action of that run, and keeps the earlier ones', async ({ page }) => {
@@ -145,22 +140,33 @@ test('a changed setting keeps the earlier faults, and can be undone', async ({ p
   await expect(undoButton(page)).toHaveAccessibleName(/heartbeat/);
 });
 
-test('a restart with other settings keeps a fault beside a policy that was chosen while it ran', async ({ page }) => {
-  await openScenario(page, 'balance', '1 s');
+test('other settings repeat a fault and a live change at their times, unless they replace that change', async ({
+  page,
+}) => {
+  await openScenario(page, 'balance', '0.2 s');
   await node(page, 'S2').press('k');
   await settle(page);
+  await goTo(page, '0.4 s');
   await choosePolicy(page, page.locator('.runhead'), /^Random/);
-  const dialog = await settings(page);
+  const expectPolicy = async (time: string, name: string) => {
+    await goTo(page, time);
+    await expect(node(page, 'S2')).toHaveAccessibleName(/down/);
+    await expect(page.locator('.runhead').getByRole('button', { name: `policy: ${name}` })).toBeVisible();
+  };
+  let dialog = await settings(page);
+  await dialog.getByLabel(/^requests per second/).fill('61');
+  await runAnew(page, dialog);
+  await expect(undoButton(page)).not.toHaveAccessibleName(/policy/);
+  await expectPolicy('0.3 s', 'Round-robin');
+  await expectPolicy('0.5 s', 'Random');
+
+  dialog = await settings(page);
   await dialog.getByRole('button', { name: 'Reset to Round-robin' }).click();
   await runAnew(page, dialog);
-  await goTo(page, '3 s');
-  await expect(node(page, 'S2')).toHaveAccessibleName(/down/);
-  const policy = page.locator('.runhead').getByRole('button', { name: /^policy: / });
-  await expect(policy).toHaveAccessibleName('policy: Round-robin');
+  await expectPolicy('0.5 s', 'Round-robin');
   await expect(page.getByText('were left out')).toBeHidden();
   await undoButton(page).click();
-  await goTo(page, '3 s');
-  await expect(policy).toHaveAccessibleName('policy: Random');
+  await expectPolicy('0.5 s', 'Random');
 });
 
 test('side by side, a changed setting keeps the faults of both runs, and gets its own steps and answer', async ({
@@ -177,6 +183,7 @@ test('side by side, a changed setting keeps the faults of both runs, and gets it
   await expect(answerCard(page).getByRole('row', { name: /^Failed/ })).toContainText(/66\D+54/, WORK);
   await goTo(page, '1 s');
   await expect(page.getByRole('button', { name: /^mail, .*down/ })).toHaveCount(2);
+  await reload(page);
   await undoButton(page).click();
   await expect(undoButton(page)).toHaveAccessibleName(/Crash mail/);
 });

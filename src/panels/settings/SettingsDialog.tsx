@@ -17,6 +17,7 @@ import { ResetButton, ParameterField } from './ParameterField.tsx';
 import { ParameterGroup } from './ParameterGroup.tsx';
 import { RuleSwitches } from './RuleSwitches.tsx';
 import {
+  changedValues,
   isSame,
   misfitOf,
   defaultFormValues,
@@ -49,7 +50,6 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
   const { scenario, bugs: rules = [] } = useStore(session.store, (state) => state.info);
   const runs = useRuns(session);
   const letter = runs.find((run) => run.session === session)?.letter ?? null;
-  const beside = runs.find((run) => run.session !== session)?.session;
   const original = useOriginal(scenario);
   const own = defaultFormValues(scenario, original, letter);
   const [off, setOff] = useState(scenario.bugs);
@@ -59,8 +59,12 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
   const [refused, refuse] = useState<FormError | null>(null);
   const all = leadingFirst(groupsOf(scenario), scenario);
   const anewInPair = namingControl(scenario) ? 'parameters.anew.both' : 'parameters.anew.one';
-  const request = { ...requestOf(scenario, seed, typed, live), bugs: off };
-  const edit = beside || hasActionsToKeep(session) ? editOf(scenario, request) : null;
+  const request = { ...requestOf(scenario, seed, typed), bugs: off };
+  const canEdit =
+    runs.some((run) => hasActionsToKeep(run.session)) || (letter !== null && Object.keys(live).length === 0);
+  // An edit repeats the live changes at their times, so it sets only what the form has changed.
+  const edited = { ...request, set: changedValues(scenario, typed, live) };
+  const edit = canEdit ? editOf(scenario, edited) : null;
   const id = useId();
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => show(form.current, refused && `${id}-${refused.parameter}`), [refused, id]);
@@ -75,7 +79,7 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
     if (problem) return refuse(problem);
     close();
     if (edit === 'unchanged') return session.player.seekEvent(-1);
-    return edit ? session.edit(edit, editsBeside(scenario, request, beside && setByHand(beside))) : open(request);
+    return edit ? session.edit(edit, editsBeside(scenario, edited)) : open(request);
   };
   const read = async (file: File): Promise<string | null> => {
     const result = await textOf(file, session.simulator);

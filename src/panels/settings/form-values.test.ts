@@ -27,13 +27,6 @@ describe('what is opened', () => {
     ]);
   });
 
-  test('starts the run beside from its own live values, but only if it has to start again', () => {
-    const besideWith = (values: object) =>
-      editsBeside(unequal, { scenario: unequal, set: { policy: 'maglev', ...values } }, { policy: 'random' });
-    expect(besideWith({})).toEqual([]);
-    expect(besideWith({ rate: 60 })).toMatchObject([{ do: { set: { policy: 'random', rate: 60 } } }]);
-  });
-
   test('starts from what was set by hand', () => {
     expect(
       requestOf(unequal, '10', { ...formValuesOf(unequal, { policy: 'maglev' }), weights: '5,1,1,1' }).set,

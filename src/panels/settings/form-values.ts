@@ -3,7 +3,7 @@ import type { BranchEdit, OpenRequest, Problem } from '../../../workers/service/
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import { misfit } from '../controls/values.ts';
-import { comparedParameters, parameterValues } from '../../run/settings/compared.ts';
+import { comparedParameters } from '../../run/settings/compared.ts';
 import { parseFieldValue, showValue } from '../../run/settings/values.ts';
 
 /** The fields' texts, by parameter name. */
@@ -36,14 +36,12 @@ export function isSame(parameter: Parameter, one: FormValues, other: FormValues)
   return first === second;
 }
 
-/** @param live the values set during the run. The request names each of them, also where the form has reset it. */
-export function requestOf(scenario: Scenario, seed: string, typed: FormValues, live: JsonObject = {}): OpenRequest {
-  const initial = Object.entries(parameterValues(scenario)).filter(([name]) => name in live);
+export function requestOf(scenario: Scenario, seed: string, typed: FormValues): OpenRequest {
   // Disabled rules are passed separately, so clear the old ones, which may be enabled again.
   return {
     scenario: { ...scenario, bugs: [] },
     seed: /^\d+$/.test(seed.trim()) ? Number(seed) : Number.NaN,
-    set: { ...Object.fromEntries(initial), ...changedValues(scenario, typed) },
+    set: changedValues(scenario, typed),
   };
 }
 
@@ -58,25 +56,21 @@ export function editOf(scenario: Scenario, request: OpenRequest): BranchEdit | '
   return { kind: 'draw', do: { kind: 'settings', set, bugs: added, ...reseeded, replacesLive: true } };
 }
 
-/**
- * What a request changes in the run beside: all but the settings in which the two may differ.
- * @param live the values set during that run, from which it starts if it has to start again
- */
-export function editsBeside(
-  scenario: Scenario,
-  { set = {}, ...request }: OpenRequest,
-  live: JsonObject = {},
-): BranchEdit[] {
+/** What a request changes in the run beside: all but the settings in which the two may differ. */
+export function editsBeside(scenario: Scenario, { set = {}, ...request }: OpenRequest): BranchEdit[] {
   const compared = comparedParameters(scenario);
-  const common = Object.fromEntries(Object.entries(set).filter(([name]) => !compared.includes(name)));
-  if (editOf(scenario, { ...request, set: common }) === 'unchanged') return [];
-  const edit = editOf(scenario, { ...request, set: { ...live, ...common } });
+  const common = Object.entries(set).filter(([name]) => !compared.includes(name));
+  const edit = editOf(scenario, { ...request, set: Object.fromEntries(common) });
   return edit && edit !== 'unchanged' ? [edit] : [];
 }
 
-/** The typed values that differ from the scenario as it was opened. */
-export function changedValues(scenario: Pick<Scenario, 'parameters'>, typed: FormValues): JsonObject {
-  const before = formValuesOf(scenario);
+/** The typed values that differ from the scenario as it was opened, with the overrides in `over`. */
+export function changedValues(
+  scenario: Pick<Scenario, 'parameters'>,
+  typed: FormValues,
+  over?: JsonObject,
+): JsonObject {
+  const before = formValuesOf(scenario, over);
   const differing = scenario.parameters.filter((parameter) => !isSame(parameter, typed, before));
   return Object.fromEntries(differing.map((each) => [each.name, parseFieldValue(each, typed[each.name] ?? '')]));
 }

@@ -3,7 +3,6 @@ import type { AddressedIntervention } from '../../../workers/core/model/interven
 import { isSameAction } from '../../../workers/core/model/same-action.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import type { BranchEdit, BranchId, Problem } from '../../../workers/service/contract.ts';
-import { comparedParameters } from '../settings/compared.ts';
 import { branchWithAncestors, continuesAction, findBranch, placeOf } from '../state/branches.ts';
 import type { OpenSession } from './session.ts';
 
@@ -35,19 +34,16 @@ function readEdit({ run, branch }: ActionBranches[number]) {
   return { edit, subject: edit?.kind === 'add' ? { id: '', ...edit } : undefined };
 }
 
-/** An edit without the settings in which two runs may differ, unless it changes nothing else. */
-function findCommonPart(edit: BranchEdit | null, run: OpenSession) {
-  if (edit?.kind !== 'draw' || edit.do.kind !== 'settings') return edit;
-  const { set, bugs = [], seed = null } = edit.do;
-  const compared = comparedParameters(run.store.getState().info.scenario);
-  const common = Object.entries(set).filter(([name]) => !compared.includes(name));
-  return common.length + bugs.length > 0 || seed !== null ? { set: Object.fromEntries(common), bugs, seed } : edit;
+/** Whether an edit does all that another does. The settings that two runs may differ in change in only one. */
+function includes(edit: BranchEdit | null, other: BranchEdit | null): boolean {
+  const [own, part] = [edit, other].map((each) => each?.kind === 'draw' && each.do.kind === 'settings' && each.do);
+  return own && part ? isSameJson(own, { ...part, set: { ...own.set, ...part.set } }) : isSameJson(edit, other);
 }
 
 function isSameEdit(one: ActionBranches[number], other: ActionBranches[number]): boolean {
   const a = readEdit(one);
   const b = readEdit(other);
-  if (!a.subject || !b.subject) return isSameJson(findCommonPart(a.edit, one.run), findCommonPart(b.edit, other.run));
+  if (!a.subject || !b.subject) return includes(a.edit, b.edit) || includes(b.edit, a.edit);
   return a.edit?.kind === b.edit?.kind && isSameAction(a.subject, b.subject);
 }
 
