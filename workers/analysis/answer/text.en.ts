@@ -61,7 +61,7 @@ export const texts = {
   'answer.reader.waiting':
     '<n>{node}</n> is not running, but keeps {partitions} until its <b>session timeout</b> of {seconds} s ends.',
   'answer.rebalance.waiting': 'A <b>rebalance</b> still waits for <n>{nodes}</n> to rejoin the group.',
-  'answer.reader.new': '<n>{node}</n> ends up reading {partitions}, unlike without the change.',
+  'answer.reader.new': '<n>{node}</n> ends up reading {partitions}.',
   'answer.balancer.none': '<b>No balancer</b> is running.',
   'answer.balancer.unaware': '<n>{node}</n> has not taken <n>{nodes}</n> out of rotation.',
   'answer.balancer.unchecked': '<n>{node}</n> sends no health checks, and keeps <n>{nodes}</n> in rotation.',

@@ -57,7 +57,7 @@ export const texts = {
   'answer.reader.waiting':
     '<n>{node}</n> 已不在运行，但要等 {seconds} s 的<b>会话超时</b>结束，才会让出 {partitions}。',
   'answer.rebalance.waiting': '<b>再均衡</b>还在等 <n>{nodes}</n> 重新加入消费者组。',
-  'answer.reader.new': '最终由 <n>{node}</n> 读取 {partitions}，没有这个改动时不是它。',
+  'answer.reader.new': '最终由 <n>{node}</n> 读取 {partitions}。',
   'answer.balancer.none': '<b>没有负载均衡器</b>在运行。',
   'answer.balancer.unaware': '<n>{node}</n> 没有摘除无法应答的 <n>{nodes}</n>。',
   'answer.balancer.unchecked': '<n>{node}</n> 不做主动健康检查，仍向 <n>{nodes}</n> 分发请求。',

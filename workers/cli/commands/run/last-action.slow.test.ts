@@ -559,9 +559,7 @@ test('the steps of a consumer’s crash end with all partitions that it has read
 });
 
 test('the answer to a consumer’s crash names only the partitions that change their reader', async () => {
-  expect(await answerTo('broker-partitions', ['300ms crash c1'])).toContain(
-    'c2 ends up reading orders-0, orders-1, unlike without the change.',
-  );
+  expect(await answerTo('broker-partitions', ['300ms crash c1'])).toContain('c2 ends up reading orders-0, orders-1.');
 });
 
 test('a last action that does nothing is said to have no effect', async () => {
