@@ -165,6 +165,19 @@ test('a stall is not dated by the earlier outage of a consumer', () => {
   expect(readStrip(tape, 10 * SECOND)).toMatchObject({ state: 'Stalled', detail: 'outage ongoing' });
 });
 
+test('an outage of one group of clients among others is named after it', () => {
+  const text = `
+    parts:
+      shoppers: { is: clients, rate: 60/s, calls: web }
+      staff: { is: clients, rate: 8/s, calls: admin }
+      web: { is: service }
+      admin: { is: service }
+    events: [{ at: 2s, crash: admin }, { at: 5s, crash: web }]`;
+  const tape = computeTape(readShort(text, registry).scenario, 8 * SECOND);
+  expect(readStrip(tape, 4 * SECOND).detail).toMatch(/^staff: outage since 2/);
+  expect(readStrip(tape, 7 * SECOND).detail).toMatch(/^outage/);
+});
+
 const withConsumer = (api: string, events: string) => `
   parts:
     users: { is: clients, rate: 50/s, calls: api }

@@ -84,6 +84,9 @@ export function hasOutage(report: WorkReport, group: string): boolean {
   return periodsOfGroup(report, group).some((period) => covers(period, report.headline.time));
 }
 
+const isCountedWorkInOutage = ({ ownPeriods, headline }: WorkReport): boolean =>
+  ownPeriods.some((period) => covers(period, headline.time));
+
 /** Describes an outage that the main counts do not show: nodes disagree, a group suffers, or work is still waiting. */
 function describeOutage(report: WorkReport, text: Translate): StateWords & { word: string } {
   if (report.lacking) return { look: 'falling-behind', word: text(`headline.${report.lacking}.word`) };
@@ -123,6 +126,14 @@ function describeLasting({ from }: RunOutage, { headline, periods }: WorkReport,
   return isJoined ? text('headline.lasting.undated') : text('headline.lasting', { time: shortInstant(from) });
 }
 
+/** The group that an outage is limited to, if the counts above are also those of others. */
+function findSoleAffected(report: WorkReport): string | undefined {
+  if (!isCountedWorkInOutage(report)) return undefined;
+  const [affected, ...others] = report.groups.filter(({ name }) => hasOutage(report, name));
+  const isPooled = affected && affected.recent.done < report.headline.recent.done;
+  return isPooled && others.length === 0 ? affected.name : undefined;
+}
+
 /** The most important fact beyond the period's counts, if any. */
 function describeFact(report: WorkReport, text: Translate): string {
   const { headline, outages, lacking } = report;
@@ -131,7 +142,11 @@ function describeFact(report: WorkReport, text: Translate): string {
   if (lacking) {
     return text(hasEndedWithoutOutcome(headline) ? 'headline.decision.failed' : `headline.${lacking}.none`);
   }
-  if (lastOutage?.to === null) return describeLasting(lastOutage, report, text);
+  if (lastOutage?.to === null) {
+    const lasting = describeLasting(lastOutage, report, text);
+    const groups = findSoleAffected(report);
+    return groups ? text('headline.in-groups', { groups, counts: lasting }) : lasting;
+  }
   if (overdue > recent.overdue) return countOverdue(headline, text);
   // The counts above are the clients'. Another group, such as an async callee, may fail without an outage.
   const failing = maxBy(report.groups, (group) => group.recent.failed);
@@ -157,12 +172,11 @@ export function describeState(
   text: Translate,
 ): StateWords & { detail: string } {
   const isInOutage = report.outages.at(-1)?.to === null;
-  const isCountedWorkInOutage = report.ownPeriods.some((period) => covers(period, report.headline.time));
-  const counted = describeWork(report.headline.recent, isCountedWorkInOutage, report.headline, text);
+  const counted = describeWork(report.headline.recent, isCountedWorkInOutage(report), report.headline, text);
   const uncounted = isInOutage ? describeOutage(report, text) : null;
   const state: StateWords = counted ?? uncounted ?? describeCalm(report.headline, text);
   // The start of another group's outage would seem to date the counts above it.
-  const isOfOthers = counted && !isCountedWorkInOutage;
+  const isOfOthers = counted && !isCountedWorkInOutage(report);
   const fact = isOfOthers && uncounted ? uncounted.word : describeFact(report, text);
   const detail = fact === state.counts ? '' : fact;
   if (!hasErrors) return { ...state, detail };
