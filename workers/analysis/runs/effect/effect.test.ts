@@ -51,6 +51,12 @@ test('the few units that get through a stall are no speed-up', () => {
   expect(judge(without, { done: times(2, 380), waiting: times(35, 5000) }).size).toBe(0);
 });
 
+test('two quick units are no speed-up where many delays scatter widely', () => {
+  const scattered = Array.from({ length: 1000 }, (_delay, at) => (at % 3 === 0 ? 170 : 25));
+  const { findings } = findEffect(run({ done: scattered }), run({ done: [25, 26] }));
+  expect(findings.map(({ kind }) => kind)).toEqual(['missing']);
+});
+
 test('units that are done at last, instead of hanging, are no slowdown', () => {
   const hanging = { done: times(100, 10), waiting: times(50, 9000) };
   expect(judge(hanging, { done: [...times(100, 10), ...times(50, 5000)] }).size).toBe(0);

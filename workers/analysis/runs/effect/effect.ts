@@ -88,7 +88,9 @@ const meanWithWaiting = ({ delays, done, waiting, waitingSum }: UnitsRecord): Na
 function riseOfDelay([a, b]: Pair<UnitsRecord>): number {
   const before = a.delays.sum / a.done;
   const after = b.delays.sum / b.done;
-  const isReal = isNotable(before, after) && isBeyondChance(after - before, varianceOfMean(a) + varianceOfMean(b));
+  // The pooled variance: without an effect both runs' delays scatter alike, and a few may agree by chance.
+  const variance = (varianceOfMean(a) * a.done) / b.done + (varianceOfMean(b) * b.done) / a.done;
+  const isReal = isNotable(before, after) && isBeyondChance(after - before, variance);
   const isReversed = (after - before) * (meanWithWaiting(b) - meanWithWaiting(a)) < 0;
   return isReal && !isReversed ? (after - before) / MILLISECOND : 0;
 }
