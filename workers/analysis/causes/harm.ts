@@ -77,14 +77,13 @@ function findAffected(before: readonly Fate[], now: readonly Fate[], { harm, fro
   if (tellsLongest) return now.toSorted((a, b) => delayOf(b) - delayOf(a)).slice(0, 1);
   // A unit that is on time when the run ends is only under way, and has no fate to tell.
   const judged = now.filter(({ how, isLate }) => how !== 'waiting' || isLate);
+  // A unit may have another name in each run, but has the same start.
+  const harmedAnyway = new Set(before.flatMap(({ since, how, isLate }) => (how !== 'done' || isLate ? since : [])));
   // A unit that began before the change, and is not done in time without it either, would tell of an earlier fault.
-  const earlier = before.filter(({ since, how, isLate }) => since < from && (how !== 'done' || isLate));
-  // Such a unit may have another name in each run, but has the same start.
-  const harmedAnyway = new Set(earlier.map(({ since }) => since));
-  const own = judged.filter(({ since }) => !harmedAnyway.has(since));
+  const own = judged.filter(({ since }) => since >= from || !harmedAnyway.has(since));
   const alike = own.filter(({ how }) => (how === 'failed') === (harm === 'fails'));
-  // Beside units that miss their deadline, one that is only slower may be so by chance.
-  const late = alike.filter(({ isLate }) => isLate);
+  // Beside units that miss their deadline only with the change, one that is just slower may be so by chance.
+  const late = alike.filter(({ since, isLate }) => isLate && !harmedAnyway.has(since));
   const units = findHarmed(before, harm === 'waits' ? late : alike, from);
   return units.length > 0 ? units : findHarmed(before, alike, from);
 }
@@ -117,8 +116,8 @@ function findTargets({ setup: before }: Tape, { setup: after }: Tape): readonly 
   return targets.length > 0 ? targets : undefined;
 }
 
-function meetsTarget(followed: Followed | null, targets: readonly string[]): boolean {
-  const { nodes = [], links = [] } = followed?.steps.at(-1) ?? {};
+function meetsTarget(followed: Followed, targets: readonly string[]): boolean {
+  const { nodes = [], links = [] } = followed.steps.at(-1) ?? {};
   return [...nodes, ...links].some((id) => targets.includes(id));
 }
 
@@ -135,15 +134,15 @@ function* followExample(
   const earlier = unchanged.setup.interventions.filter(({ at }) => at.time <= from);
   // The timers that the run without the change waits for would read as those of the run with it.
   const [source, words] = role === 'spared' ? [unchanged, { ...wording, timers: {} }] : [tape, wording];
-  let followed: Followed | null = null;
+  const tried: Followed[] = [];
   for (const unit of units) {
-    followed = yield* follow(source, { unit, hasActed: false, suspects }, words, until, unchanged.setup.interventions);
-    if (!targets || earlier.length === 0 || meetsTarget(followed, targets)) break;
-    // What another fault does to a unit is nothing that this repair spares it.
-    const hitEarlier = earlier.flatMap((each) => listHit(each.do));
-    if (role === 'spared' && meetsTarget(followed, hitEarlier)) followed = null;
+    const query = { unit, hasActed: false, suspects };
+    const followed = yield* follow(source, query, words, until, unchanged.setup.interventions);
+    if (!followed || !targets || earlier.length === 0) return followed;
+    if (followed.reasons.length > 0 && meetsTarget(followed, targets)) return followed;
+    tried.push(followed);
   }
-  return followed;
+  return tried.find(({ reasons }) => reasons.length > 0) ?? tried[0] ?? null;
 }
 
 /** A failed check, and a result that names what is missing, are causes themselves. */

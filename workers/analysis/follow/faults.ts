@@ -27,16 +27,23 @@ type Links = Kernel['world']['links'];
 
 const linksOf = ({ world }: Kernel): Links => world.links.filter(({ removed }) => !removed);
 
+const isCut = ({ cut }: Links[number]): boolean => cut.some((place) => place !== null);
+
 function listFaultsAt({ worldView }: Kernel, nodes: readonly string[], links: Links): WordedFact[] {
   const near = worldView.nodes.filter((node) => nodes.includes(node));
   const down = near.filter((node) => !worldView.isUp(node));
   const paused = near.filter((node) => worldView.isPaused(node));
-  const cut = links.filter((link) => link.cut.some((place) => place !== null));
+  const cut = links.filter(isCut);
   return [
     ...(down.length > 0 ? [{ says: facts.down, args: { node: down } }] : []),
     ...(paused.length > 0 ? [{ says: facts.paused, args: { node: paused } }] : []),
     ...(cut.length > 0 ? [{ says: facts.cut, args: { link: cut.map(({ spec }) => spec.id) } }] : []),
   ];
+}
+
+export function findCutLink(kernel: Kernel, ends: readonly unknown[]): string | undefined {
+  const between = linksOf(kernel).filter(({ spec }) => spec.ends.every((end) => ends.includes(end)));
+  return between.find(isCut)?.spec.id;
 }
 
 /** The faults at some nodes, their links and their neighbours. */

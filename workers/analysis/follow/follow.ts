@@ -14,7 +14,7 @@ import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { happeningsOf } from '../key-steps/happenings.ts';
 import { fillIn, namesIn } from '../key-steps/wording.ts';
-import { isFault, listFaults, narrowFault, type WordedFact } from './faults.ts';
+import { isFault, listFaults, namesAny, narrowFault, type WordedFact } from './faults.ts';
 import {
   explainDone,
   explainFailure,
@@ -139,9 +139,17 @@ function chooseFaults({ suspects }: Run, atStart: readonly WordedFact[], lasting
   return atStart.flatMap((fault) => narrowFault(fault, suspects));
 }
 
+/** Whether the reasons name a node or link that has failed, and no suspect. */
+function blamesOtherFault(reasons: readonly FateReason[], suspects: readonly string[], kernel: Kernel): boolean {
+  const failed = listFaults(kernel, kernel.worldView.nodes).flatMap(({ args }) => Object.values(args).flat());
+  const names = (ids: readonly unknown[]): boolean => reasons.some((reason) => namesAny(reason, ids));
+  return suspects.length > 0 && names(failed) && !names(suspects);
+}
+
 /** An example names the nearby faults of its suspects, or else the earlier ones; others only as its sole reason. */
-function withoutOtherFaults({ isAboutDelay, suspects, earlier }: Run, reasons: readonly FateReason[]) {
+function withoutOtherFaults({ isAboutDelay, suspects, earlier }: Run, reasons: readonly FateReason[], kernel: Kernel) {
   if (!isAboutDelay) return reasons;
+  if (blamesOtherFault(reasons, suspects ?? [], kernel)) return [];
   const blamed = suspects ?? earlier.flatMap((each) => listHit(each.do));
   const own = reasons.flatMap<FateReason>((reason) => (isFault(reason) ? narrowFault(reason, blamed) : reason));
   return own.length > 0 ? own : reasons;
@@ -184,7 +192,7 @@ function* explainFate(
   const isHeldUp = atStart.length + listObstacles(trail.visits, trail).length > 0;
   const timers = reasonsFromState || loss || !isHeldUp ? null : yield* findTimers(run, fate, trail, spans);
   const leaderless = yield* explainByLeader(run, fate);
-  const own = reasonsFromState ?? withoutOtherFaults(run, reasonsFromTrail);
+  const own = reasonsFromState ?? withoutOtherFaults(run, reasonsFromTrail, kernel);
   return { verdict, reasons: [own, leaderless, timers ?? []].flat() };
 }
 
@@ -208,7 +216,8 @@ function* followFate(run: Run, counted: Fate | undefined, sent?: AddressedInterv
     const step = steps.find(({ first }) => reason.source === 'lost' && first.event === reason.event.event);
     return (step ?? makeStep([reason], setup, run.wording)).sentence;
   };
-  const texts = [...reasons, ...explainRetries(trail), ...explainStart(fate, sent)].map(textOf);
+  const retries = reasons.length > 0 ? explainRetries(trail) : [];
+  const texts = [...reasons, ...retries, ...explainStart(fate, sent)].map(textOf);
   const isTimed = verdict === verdicts.partly || verdict.en.includes('{delay}');
   const event = (how === 'waiting' ? null : fate.event) ?? (isTimed ? yield* run.tape.locate(fate.time) : -1);
   return {

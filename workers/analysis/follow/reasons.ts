@@ -3,7 +3,7 @@ import type { DelaySpan } from '../../core/contract/follow.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { isLostAt, isLostToFault, type Happening } from '../key-steps/happenings.ts';
 import { formatDelay } from '../runs/effect/words.ts';
-import { listFaults, listFaultsNamed, namesAny, type WordedFact } from './faults.ts';
+import { findCutLink, listFaults, listFaultsNamed, namesAny, type WordedFact } from './faults.ts';
 import { facts, shares } from './sentences.ts';
 import { findBusy, type Trail, type UnitVisit } from './trail.ts';
 
@@ -101,6 +101,26 @@ function findHeld({ visits, roles }: Trail) {
   return last?.node && to ? { node: last.node, to } : undefined;
 }
 
+const calleeOf = ({ happenings }: UnitVisit, { roles }: Trail) =>
+  happenings.findLast(({ key }) => roles[key] === 'wait' || roles[key] === 'retry')?.args['to'];
+
+/**
+ * Adds the cut that holds a call, unless the reasons name it. Such a call waits in its connection and is never lost, so
+ * only its timeout, or the obstacle of another attempt, would be told.
+ */
+function withStuckCall(reasons: FateReason[], visits: readonly UnitVisit[], trail: Trail, kernel: Kernel) {
+  for (const visit of visits) {
+    const { node, event } = visit;
+    const to = calleeOf(visit, trail) ?? null;
+    const link = findCutLink(kernel, [node, to]);
+    if (!link || reasons.some((reason) => namesAny(reason, [link]))) continue;
+    if (trail.visits.some((next) => next.arrival?.to === to && next.event.event > event.event)) continue;
+    const isFirst = reasons.every((reason) => 'says' in reason || reason.event.event > event.event);
+    return reasons.toSpliced(isFirst ? 0 : reasons.length, 0, { says: facts.stuck, args: { node, to, link } });
+  }
+  return reasons;
+}
+
 function leadsThrough(visit: UnitVisit | undefined, node: unknown): boolean {
   return visit !== undefined && ((visit.arrival?.to ?? visit.node) === node || leadsThrough(visit.previous, node));
 }
@@ -115,15 +135,17 @@ function withoutPassed(visits: readonly UnitVisit[], { trail, spans, suspects }:
   const isPassed = (visit: UnitVisit): boolean =>
     fallbacks.some(({ event, args }) => {
       const waited = event.time - visit.event.time;
-      return waited >= 0 && waited < delay / 2 && leadsThrough(visit, args['to']);
+      const isOfCall = leadsThrough(visit, args['to']) || calleeOf(visit, trail) === args['to'];
+      return waited >= 0 && waited < delay / 2 && isOfCall;
     });
   return visits.filter((visit) => visit.happenings.some((each) => namesAny(each, suspects)) || !isPassed(visit));
 }
 
-/** A random loss is not the reason where other copies meet a fault, nor is another fault where they meet a suspect. */
+/** Where a copy meets a suspect, that comes first, and no other fault counts. Beside a fault, no random loss does. */
 function withoutLesserLosses(obstacles: Happening[], { suspects }: UnitStory): Happening[] {
-  const meetsSuspect = obstacles.some((each) => isLostAt(each, suspects));
-  const own = obstacles.filter((each) => !meetsSuspect || !isLostToFault(each) || isLostAt(each, suspects));
+  const first = obstacles.findIndex((each) => isLostAt(each, suspects));
+  const own =
+    first < 0 ? obstacles : obstacles.slice(first).filter((each) => !isLostToFault(each) || isLostAt(each, suspects));
   return own.some(isLostToFault) ? own.filter(({ key }) => key !== 'lost.loss') : own;
 }
 
@@ -168,7 +190,7 @@ export function explainFailure(story: UnitStory, kernel: Kernel, hasEnded: boole
   if (!obstacle) return withNearFaults(own, trail, kernel);
   // The fault of a node that held a waiting unit may be over, and a note such as a timeout only hints at a fault.
   const isOnlyHint = (obstacle.source === 'action' && !hasEnded) || trail.roles[obstacle.key] === 'obstacle';
-  return isOnlyHint ? withNearFaults(own, trail, kernel) : own;
+  return withStuckCall(isOnlyHint ? withNearFaults(own, trail, kernel) : own, searched, trail, kernel);
 }
 
 /** Adds the faults near the place that the reasons name. Without reasons, it first says where the unit was last. */

@@ -1,5 +1,5 @@
 // What `try --with` answers after several actions in a row.
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { newLink } from '../../../core/model/new-elements.ts';
 import { say, temporaryFile } from '../../testing/terminal.ts';
 
@@ -613,4 +613,41 @@ test('a frozen proposer is not said to fail by its packet to an acceptor that ha
 test('the steps of a search lead to the new distance, and not to a node that lies at the old one', async () => {
   const steps = await stepsOf('routing-textbook', ['1s cut w-y', '2s cost u-x 6', '3s crash x']);
   expect(steps).toContain('y is reached via z, at distance 12.');
+});
+
+describe('a request that meets an earlier fault on one attempt, and the last fault on another', () => {
+  const pool = `
+  front: { is: service, count: 3, workers: 2, timeout: 30s, steps: [{ work: 45ms }, store] }
+  store: { is: database, connections: 4, work: 20ms }
+until: 10s`;
+  const designs = {
+    service: `parts:
+  buyers: { is: clients, rate: 20/s, calls: api, timeout: 4s }
+  api: { is: service, workers: 100, timeout: 1s, retries: 1, steps: [front] }${pool}`,
+    balancer: `parts:
+  buyers: { is: clients, rate: 20/s, calls: lb, timeout: 5s }
+  lb: { is: balancer, calls: front, timeout: 1s, retries: 1 }${pool}`,
+  };
+  const answerIn = (caller: keyof typeof designs, earlier: string, last: string) =>
+    answerTo(temporaryFile('system.yaml', designs[caller]), [`2s ${earlier}`, `4s ${last}`]);
+
+  test.each([
+    ['service', 'crash front-1', 'cut front-2-store', 'link front-2–store is cut'],
+    ['service', 'pause front-1', 'cut api-front-2', 'link api–front-2 is cut'],
+    ['balancer', 'crash front-1', 'cut lb-front-2', 'link lb–front-2 is cut'],
+    ['balancer', 'pause front-1', 'crash front-2', 'front-2 is down'],
+  ] as const)('behind a %s, after “%s”, names “%s”', async (caller, earlier, last, reason) => {
+    expect(await answerIn(caller, earlier, last)).toContain(reason);
+  });
+
+  test('is not blamed on the earlier fault alone', async () => {
+    const answer = await answerIn('balancer', 'crash front-1', 'cut front-2-store');
+    expect(answer.includes('front-1') && !answer.includes('front-2')).toBe(false);
+  });
+});
+
+test('the example of a wait is no message that an earlier fault makes late anyway', async () => {
+  const answer = await answerTo('broker-partitions', ['2s crash c1', '4s crash b3']);
+  // The new leader takes over at 11.4 s.
+  expect(Number(/began at ([\d.]+) s/.exec(answer)![1])).toBeLessThan(12);
 });
