@@ -174,7 +174,7 @@ test('an outage of one group of clients among others is named after it', () => {
       admin: { is: service }
     events: [{ at: 2s, crash: admin }, { at: 5s, crash: web }]`;
   const tape = computeTape(readShort(text, registry).scenario, 8 * SECOND);
-  expect(readStrip(tape, 4 * SECOND).detail).toMatch(/^staff: outage since 2/);
+  expect(readStrip(tape, 4 * SECOND).detail).toBe('staff is stalled');
   expect(readStrip(tape, 7 * SECOND).detail).toMatch(/^outage/);
 });
 

@@ -84,9 +84,6 @@ export function hasOutage(report: WorkReport, group: string): boolean {
   return periodsOfGroup(report, group).some((period) => covers(period, report.headline.time));
 }
 
-const isCountedWorkInOutage = ({ ownPeriods, headline }: WorkReport): boolean =>
-  ownPeriods.some((period) => covers(period, headline.time));
-
 /** Describes an outage that the main counts do not show: nodes disagree, a group suffers, or work is still waiting. */
 function describeOutage(report: WorkReport, text: Translate): StateWords & { word: string } {
   if (report.lacking) return { look: 'falling-behind', word: text(`headline.${report.lacking}.word`) };
@@ -126,12 +123,10 @@ function describeLasting({ from }: RunOutage, { headline, periods }: WorkReport,
   return isJoined ? text('headline.lasting.undated') : text('headline.lasting', { time: shortInstant(from) });
 }
 
-/** The group that an outage is limited to, if the counts above are also those of others. */
-function findSoleAffected(report: WorkReport): string | undefined {
-  if (!isCountedWorkInOutage(report)) return undefined;
-  const [affected, ...others] = report.groups.filter(({ name }) => hasOutage(report, name));
-  const isPooled = affected && affected.recent.done < report.headline.recent.done;
-  return isPooled && others.length === 0 ? affected.name : undefined;
+/** Whether one group has the outage, while others add their answers to the strip's counts. */
+function isOutageOfOneGroup(report: WorkReport): boolean {
+  const affected = report.groups.filter(({ name }) => hasOutage(report, name));
+  return affected.length === 1 && affected[0]!.recent.done < report.headline.recent.done;
 }
 
 /** The most important fact beyond the period's counts, if any. */
@@ -142,11 +137,7 @@ function describeFact(report: WorkReport, text: Translate): string {
   if (lacking) {
     return text(hasEndedWithoutOutcome(headline) ? 'headline.decision.failed' : `headline.${lacking}.none`);
   }
-  if (lastOutage?.to === null) {
-    const lasting = describeLasting(lastOutage, report, text);
-    const groups = findSoleAffected(report);
-    return groups ? text('headline.in-groups', { groups, counts: lasting }) : lasting;
-  }
+  if (lastOutage?.to === null) return describeLasting(lastOutage, report, text);
   if (overdue > recent.overdue) return countOverdue(headline, text);
   // The counts above are the clients'. Another group, such as an async callee, may fail without an outage.
   const failing = maxBy(report.groups, (group) => group.recent.failed);
@@ -172,12 +163,13 @@ export function describeState(
   text: Translate,
 ): StateWords & { detail: string } {
   const isInOutage = report.outages.at(-1)?.to === null;
-  const counted = describeWork(report.headline.recent, isCountedWorkInOutage(report), report.headline, text);
+  const isCountedWorkInOutage = report.ownPeriods.some((period) => covers(period, report.headline.time));
+  const counted = describeWork(report.headline.recent, isCountedWorkInOutage, report.headline, text);
   const uncounted = isInOutage ? describeOutage(report, text) : null;
   const state: StateWords = counted ?? uncounted ?? describeCalm(report.headline, text);
-  // The start of another group's outage would seem to date the counts above it.
-  const isOfOthers = counted && !isCountedWorkInOutage(report);
-  const fact = isOfOthers && uncounted ? uncounted.word : describeFact(report, text);
+  // The start of an outage would seem to hold for all the work that is counted above it.
+  const namesGroup = counted && (!isCountedWorkInOutage || isOutageOfOneGroup(report));
+  const fact = namesGroup && uncounted ? uncounted.word : describeFact(report, text);
   const detail = fact === state.counts ? '' : fact;
   if (!hasErrors) return { ...state, detail };
   if (isWell(state.look)) return { look: 'failing', word: text('headline.state.wrong'), detail };
