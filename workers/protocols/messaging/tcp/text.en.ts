@@ -20,11 +20,11 @@ export const texts = {
   'tcp.open.why_unmeasured':
     '<v>round trip</v>unknown, since the SYN was resent; initial window <b>{window}</b> {window:segment|segments}; receive window of {peer} {room} bytes',
   'tcp.refuse.sentence': '<n>{node}</n> accepts no connections, and answers <n>{peer}</n> with a reset (RST).',
-  'tcp.refused.sentence': '<n>{node}</n> cannot connect: <n>{peer}</n> refused the connection.',
+  'tcp.refused.sentence': '<n>{node}</n> cannot connect to <n>{peer}</n>: the connection is refused.',
   'tcp.half-open.sentence':
     '<n>{peer}</n> still has a connection from before <n>{node}</n> restarted: <n>{node}</n> resets it.',
   'tcp.half-open.why': '{peer} acknowledges a number that {node} has not sent since its restart',
-  'tcp.reset.sentence': '<n>{node}</n> loses its connection: <n>{peer}</n> has reset it.',
+  'tcp.reset.sentence': '<n>{node}</n> loses its connection to <n>{peer}</n>: it is reset.',
   'tcp.give-up.sentence':
     '<n>{node}</n> aborts its connection to <n>{peer}</n> after too many attempts without an answer.',
   'tcp.give-up.why': '<v>tries</v>= <b>{tries}</b>, none of them answered',

@@ -20,10 +20,10 @@ export const texts = {
   'tcp.open.why_unmeasured':
     '<v>往返时间</v>未知，因为 SYN 重传过；初始窗口 <b>{window}</b> 段；{peer} 的接收窗口 {room} 字节',
   'tcp.refuse.sentence': '<n>{node}</n> 不接受连接，向 <n>{peer}</n> 回复 RST。',
-  'tcp.refused.sentence': '<n>{node}</n> 的连接请求被 <n>{peer}</n> 拒绝。',
+  'tcp.refused.sentence': '<n>{node}</n> 连不上 <n>{peer}</n>：连接被拒绝。',
   'tcp.half-open.sentence': '<n>{peer}</n> 还留着 <n>{node}</n> 重启之前的连接，<n>{node}</n> 发送 RST 将其重置。',
   'tcp.half-open.why': '{peer} 确认的序号，{node} 重启之后从未发送过',
-  'tcp.reset.sentence': '<n>{node}</n> 的连接被 <n>{peer}</n> 重置。',
+  'tcp.reset.sentence': '<n>{node}</n> 到 <n>{peer}</n> 的连接被重置。',
   'tcp.give-up.sentence': '<n>{node}</n> 多次重试都没有应答，中止与 <n>{peer}</n> 的连接。',
   'tcp.give-up.why': '<v>尝试</v>= <b>{tries}</b> 次，都没有应答',
   'tcp.send.sentence': '<n>{node}</n> 向 <n>{peer}</n> 发送第 {from} 到 {until} 字节。',
