@@ -55,9 +55,7 @@ const tellReaders: ResultTeller<State> = (changed, without) => {
   }
   const [successor] = now.flatMap(({ node, partitions }) => {
     const usual = before.find((each) => each.node === node)?.partitions ?? [];
-    return partitions.length > usual.length
-      ? { node, partitions: partitions.filter((each) => !usual.includes(each)) }
-      : [];
+    return partitions.length > usual.length ? { node, partitions } : [];
   });
   return (
     metricResult('messagesHandledAgain')(changed, without) ??
