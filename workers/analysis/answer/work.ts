@@ -67,6 +67,12 @@ function sentenceOf(finding: Finding, isStalled: boolean): AnswerSentence {
   return tellCounts(finding, isStalled);
 }
 
+/** A share that moves against its count has changed by its total alone. */
+function hasVerdict(finding: Finding): boolean {
+  const rise = countHarmed(finding, 'with') - countHarmed(finding, 'without');
+  return finding.size * rise > 0 && finding.without.judged > 0 && finding.with.judged > 0;
+}
+
 /** The harmed units of both runs, with a verdict only where the difference is clear, or clearly none. */
 function tellCounts(finding: Finding, isStalled: boolean): AnswerSentence {
   const { kind, size, without, with: changed } = finding;
@@ -80,9 +86,7 @@ function tellCounts(finding: Finding, isStalled: boolean): AnswerSentence {
     return { key: 'answer.work.none', args };
   }
   if (countBad(without) + countBad(changed) === 0) return { key: 'answer.work.unharmed', args };
-  // A share that moves against its count has changed by its total alone.
-  const hasVerdict = size * (now - before) > 0 && without.judged > 0 && changed.judged > 0;
-  if (!hasVerdict) return { key: 'answer.work.counts', args };
+  if (!hasVerdict(finding)) return { key: 'answer.work.counts', args };
   // The runs' totals differ, if only by the work that is pending at the end, so shares are compared.
   const shares = { share: formatShare(now / changed.judged), shareBefore: formatShare(before / without.judged) };
   return { key: size > 0 ? 'answer.work.worse' : 'answer.work.better', args: { ...args, ...shares } };
@@ -105,7 +109,8 @@ function chooseClear(first: Finding, findings: readonly Finding[]): Finding {
   if (!isStarved && (stoppedSending || first.size > 0)) return stoppedSending ?? first;
   const harmed = findings.find((each) => isUnserved(each) && !isSameGroup(each.group, first.group));
   if (harmed) return harmed;
-  return failing ? { ...failing, kind: 'lost', size: failing.with.failed / failing.with.judged } : first;
+  if (failing) return { ...failing, kind: 'lost', size: failing.with.failed / failing.with.judged };
+  return findings.find((each) => each.kind === first.kind && hasVerdict(each)) ?? first;
 }
 
 /** The units of a group without the change and with it. */
