@@ -146,13 +146,14 @@ function blamesOtherFault(reasons: readonly FateReason[], suspects: readonly str
   return suspects.length > 0 && names(failed) && !names(suspects);
 }
 
-/** An example names the nearby faults of its suspects, or else the earlier ones; others only as its sole reason. */
+/** An example names the faults of its suspects, or else the earlier ones. If it meets only another, it has no reasons. */
 function withoutOtherFaults({ isAboutDelay, suspects, earlier }: Run, reasons: readonly FateReason[], kernel: Kernel) {
   if (!isAboutDelay) return reasons;
-  if (blamesOtherFault(reasons, suspects ?? [], kernel)) return [];
   const blamed = suspects ?? earlier.flatMap((each) => listHit(each.do));
   const own = reasons.flatMap<FateReason>((reason) => (isFault(reason) ? narrowFault(reason, blamed) : reason));
-  return own.length > 0 ? own : reasons;
+  const told = own.length > 0 ? own : reasons;
+  if (blamesOtherFault(told, suspects ?? [], kernel)) return [];
+  return told.filter((reason) => !('says' in reason && reason.says === facts.stuck) || namesAny(reason, blamed));
 }
 
 /** The reason "no leader" for a unit that is not done. None of the client's single tries would show it. */
@@ -216,6 +217,7 @@ function* followFate(run: Run, counted: Fate | undefined, sent?: AddressedInterv
     const step = steps.find(({ first }) => reason.source === 'lost' && first.event === reason.event.event);
     return (step ?? makeStep([reason], setup, run.wording)).sentence;
   };
+  // Alone, the number of retries would read as the reason.
   const retries = reasons.length > 0 ? explainRetries(trail) : [];
   const texts = [...reasons, ...retries, ...explainStart(fate, sent)].map(textOf);
   const isTimed = verdict === verdicts.partly || verdict.en.includes('{delay}');

@@ -56,7 +56,10 @@ function explainDelay(story: UnitStory): FateReason[] {
   const share = { says: shares[kind], args: { where, time: formatDelay(duration) } };
   const isUnexplained = causes.length === 0 && faults.length > 0 && (isWait || kind === 'queue');
   if (isUnexplained) return [share, { says: facts.start, args: {} }, ...faults];
-  return causes.length > 0 ? [{ says: facts.first, args: {} }, ...causes, share] : [share];
+  // An example has its own introduction.
+  return causes.length > 0 && !story.isAboutDelay
+    ? [{ says: facts.first, args: {} }, ...causes, share]
+    : [...causes, share];
 }
 
 function latencyOf(visit: UnitVisit | undefined): number {
@@ -105,18 +108,19 @@ const calleeOf = ({ happenings }: UnitVisit, { roles }: Trail) =>
   happenings.findLast(({ key }) => roles[key] === 'wait' || roles[key] === 'retry')?.args['to'];
 
 /**
- * Adds the cut that holds a call, unless the reasons name it. Such a call waits in its connection and is never lost, so
- * only its timeout, or the obstacle of another attempt, would be told.
+ * Adds the cuts that hold calls, unless the reasons name them. Such a call waits in its connection and is never lost,
+ * so only its timeout, or the obstacle of another attempt, would be told.
  */
-function withStuckCall(reasons: FateReason[], visits: readonly UnitVisit[], trail: Trail, kernel: Kernel) {
+function withStuckCalls(told: readonly FateReason[], visits: readonly UnitVisit[], trail: Trail, kernel: Kernel) {
+  const reasons = [...told];
   for (const visit of visits) {
     const { node, event } = visit;
     const to = calleeOf(visit, trail) ?? null;
     const link = findCutLink(kernel, [node, to]);
     if (!link || reasons.some((reason) => namesAny(reason, [link]))) continue;
     if (trail.visits.some((next) => next.arrival?.to === to && next.event.event > event.event)) continue;
-    const isFirst = reasons.every((reason) => 'says' in reason || reason.event.event > event.event);
-    return reasons.toSpliced(isFirst ? 0 : reasons.length, 0, { says: facts.stuck, args: { node, to, link } });
+    const precedesObstacles = told.every((reason) => 'says' in reason || reason.event.event > event.event);
+    reasons.splice(precedesObstacles ? 0 : reasons.length, 0, { says: facts.stuck, args: { node, to, link } });
   }
   return reasons;
 }
@@ -190,7 +194,7 @@ export function explainFailure(story: UnitStory, kernel: Kernel, hasEnded: boole
   if (!obstacle) return withNearFaults(own, trail, kernel);
   // The fault of a node that held a waiting unit may be over, and a note such as a timeout only hints at a fault.
   const isOnlyHint = (obstacle.source === 'action' && !hasEnded) || trail.roles[obstacle.key] === 'obstacle';
-  return withStuckCall(isOnlyHint ? withNearFaults(own, trail, kernel) : own, searched, trail, kernel);
+  return withStuckCalls(isOnlyHint ? withNearFaults(own, trail, kernel) : own, searched, trail, kernel);
 }
 
 /** Adds the faults near the place that the reasons name. Without reasons, it first says where the unit was last. */

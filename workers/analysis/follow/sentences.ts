@@ -65,8 +65,8 @@ export const facts = {
   'work-then': { en: 'When it failed, {node} was still working on it.', zh: '失败时 {node} 还在处理它。' },
   held: { en: 'It has not got from {node} to {to}.', zh: '它从 {node} 发出后，还没到达 {to}。' },
   stuck: {
-    en: 'It cannot get from {node} to {to}: the link {link} is cut.',
-    zh: '链路 {link} 已断开，它无法从 {node} 到达 {to}。',
+    en: 'It has not got from {node} to {to}: the link {link} is cut.',
+    zh: '它从 {node} 发出后，还没到达 {to}：链路 {link} 已断开。',
   },
   unsent: { en: 'It has not left {node}.', zh: '它还没有离开 {node}。' },
   awaited: { en: '{node} has to wait for the slower answer of {from}.', zh: '{node} 只好等 {from} 较慢的答复。' },

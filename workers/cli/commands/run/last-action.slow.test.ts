@@ -540,7 +540,7 @@ test('the example of a repair names the repaired fault, and none that merely lie
 
 test('the example of a cut is its own lost packet, although an earlier crash has lost one before', async () => {
   const answer = await answerTo('paxos-round', ['5ms crash S4', '15ms cut S1-S5']);
-  expect(answer).toMatch(/At first: .* lost at the cut link S1–S5\./);
+  expect(answer).toMatch(/ ms: \w+ for S5 is lost at the cut link S1–S5\./);
 });
 
 test('a wait that has not ended is rounded down', async () => {
@@ -558,8 +558,10 @@ test('the steps of a consumer’s crash end with all partitions that it has read
   );
 });
 
-test('the answer to a consumer’s crash names only the partitions that change their reader', async () => {
-  expect(await answerTo('broker-partitions', ['300ms crash c1'])).toContain('c2 ends up reading orders-0, orders-1.');
+test('the answer to a consumer’s crash names all the partitions that its successor reads', async () => {
+  expect(await answerTo('broker-partitions', ['300ms crash c1'])).toContain(
+    'c2 ends up reading orders-0, orders-1, orders-2.',
+  );
 });
 
 test('a last action that does nothing is said to have no effect', async () => {
@@ -640,9 +642,14 @@ until: 10s`;
     expect(await answerIn(caller, earlier, last)).toContain(reason);
   });
 
-  test('is not blamed on the earlier fault alone', async () => {
-    const answer = await answerIn('balancer', 'crash front-1', 'cut front-2-store');
-    expect(answer.includes('front-1') && !answer.includes('front-2')).toBe(false);
+  test('does not name an earlier cut beside the last fault', async () => {
+    const answer = await answerIn('service', 'cut api-front-1', 'crash front-2');
+    expect(answer).toContain('front-2 is down');
+    expect(answer).not.toContain('front-1');
+  });
+
+  test('gets no reason if it meets only the earlier fault', async () => {
+    expect(await answerIn('balancer', 'crash front-1', 'cut front-2-store')).toMatch(/^\d+ of \d+ requests fail/);
   });
 });
 
@@ -650,4 +657,34 @@ test('the example of a wait is no message that an earlier fault makes late anywa
   const answer = await answerTo('broker-partitions', ['2s crash c1', '4s crash b3']);
   // The new leader takes over at 11.4 s.
   expect(Number(/began at ([\d.]+) s/.exec(answer)![1])).toBeLessThan(12);
+});
+
+test('a repair is told by the requests that it saves, and not by a few messages that wait either way', async () => {
+  const system = `parts:
+  users: { is: clients, rate: 10/s, calls: api, timeout: 30s, retries: 1 }
+  api:
+    is: service
+    count: 2
+    steps: [{ work: 10ms }, { call: redis, otherwise: db, timeout: 1s, retries: 2 }, { publish: mq/jobs }]
+  redis: { is: cache, ttl: 30s }
+  db: { is: database, connections: 5, work: 40ms }
+  mq: { is: rabbitmq }
+  worker: { is: service, count: 2, consumes: mq/jobs, work: 50ms, calls: db, timeout: 30s, retries: 2 }
+until: 40s`;
+  const actions = ['10s pause db', '20s crash redis', '25s resume db'];
+  const answer = await answerTo(temporaryFile('system.yaml', system), actions);
+  expect(answer).toMatch(/^A smaller share of requests from users /);
+});
+
+test('late work is compared by its share, since a repair changes how much there is', async () => {
+  expect(await answerTo('message-slow-subscriber', ['1391ms crash print'])).toMatch(
+    /wait too long: \d+%, against \d+% without the change\./,
+  );
+});
+
+test('the table does not call work late that is still waiting, as run does not', async () => {
+  const file = temporaryFile('actions.json', JSON.stringify([{ at: '2s', do: { kind: 'pause', node: 'api' } }]));
+  const parts = 'users: { is: clients, rate: 10/s, calls: api, timeout: 30s }, api: { is: service }';
+  const design = temporaryFile('design.yaml', `{ parts: { ${parts} }, until: 6s }`);
+  expect((await say(['try', design, '--with', file])).out).toMatch(/^long waits +0 +\d+$/m);
 });
