@@ -84,13 +84,17 @@ export function missingShare([{ offered: a }, { offered: b }]: Pair<GroupCounts>
 const meanWithWaiting = ({ delays, done, waiting, waitingSum }: UnitsRecord): Nanoseconds =>
   (delays.sum + waitingSum) / (done + waiting.count);
 
+/** A few delays may agree by chance, so their scatter is pooled with that of the other run. */
+function varianceOfDifference([a, b]: Pair<UnitsRecord>): number {
+  const ratio = Math.min(a.done, b.done) < FEW_UNITS ? a.done / b.done : 1;
+  return varianceOfMean(a) * ratio + varianceOfMean(b) / ratio;
+}
+
 /** The change of the mean delay in ms. It is 0 if the units that still wait would reverse it. */
 function riseOfDelay([a, b]: Pair<UnitsRecord>): number {
   const before = a.delays.sum / a.done;
   const after = b.delays.sum / b.done;
-  // The pooled variance: without an effect both runs' delays scatter alike, and a few may agree by chance.
-  const variance = (varianceOfMean(a) * a.done) / b.done + (varianceOfMean(b) * b.done) / a.done;
-  const isReal = isNotable(before, after) && isBeyondChance(after - before, variance);
+  const isReal = isNotable(before, after) && isBeyondChance(after - before, varianceOfDifference([a, b]));
   const isReversed = (after - before) * (meanWithWaiting(b) - meanWithWaiting(a)) < 0;
   return isReal && !isReversed ? (after - before) / MILLISECOND : 0;
 }
