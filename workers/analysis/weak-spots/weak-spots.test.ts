@@ -44,7 +44,7 @@ test('the few async calls that a dead caller had under way are a count, and no s
 links: { latency: 100ms }`;
   const { spot, sentences } = search(parts, 'crash');
   expect(sentences.effect(spot('api'))).toMatch(/^\d of \d+ requests to audit are dropped during the failure; /);
-  expect(sentences.effect(spot('api'))).toMatch(/\d{3} requests from users harmed in all, in an outage of /);
+  expect(sentences.effect(spot('api'))).toMatch(/\d{3} requests from users harmed in all, with .+ s of outage/);
 });
 
 test('the verdict counts the harm that comes after the repair, where that is most of it', () => {

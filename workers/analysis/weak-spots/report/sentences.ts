@@ -111,7 +111,7 @@ export class Sentences {
     return formatFigure('Ms', untilMs - this.#baseline.fromMs - forMs);
   }
 
-  /** `470 requests harmed in all, in an outage of 18 s` */
+  /** `470 requests harmed in all, with 18 s of outage` */
   #extent({ harmed: count, findings, outageMs, failedShare, forMs = this.#baseline.forMs }: Spot): string[] {
     const most = findMostHarmed(findings);
     if (!most || !count || failedShare === 0) return [];

@@ -47,7 +47,7 @@ export const texts = {
   'spots.effect.waits': 'lasts until the repair',
   'spots.effect.short': 'the trial ends before the design has reacted, which takes {time}',
   'spots.effect.saturated': '{node} is saturated, which may do harm later',
-  'spots.effect.extent': '{count} {work} harmed in all, in an outage of {time}',
+  'spots.effect.extent': '{count} {work} harmed in all, with {time} of outage',
   'spots.effect.scattered': '{count} {work} harmed in all',
   'spots.effect.length': 'tried for {length}',
   'spots.effect.repeated': 'writes are made twice ({count})',
