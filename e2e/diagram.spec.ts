@@ -438,3 +438,20 @@ test('the count of failed calls stands on its own arrow, and not on the one abov
   expect(middle).toBeGreaterThan(line.y - 2);
   expect(middle).toBeLessThan(line.y + line.height + 2);
 });
+
+test('on a phone, the counts of failed calls and retries fit between two cards', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(
+    page,
+    `parts:
+  users: { is: clients, rate: 20/s, calls: api, retries: 1 }
+  api: { is: service, errors: 100% }
+`,
+  );
+  const label = page.locator('.arrow[data-from=users] .arrowlabel');
+  await expect(label).toContainText(/calls failed.*retries/);
+  const { y, height } = (await label.boundingBox())!;
+  const above = (await part(page, 'users').boundingBox())!;
+  expect(y).toBeGreaterThanOrEqual(above.y + above.height);
+  expect(y + height).toBeLessThanOrEqual((await part(page, 'api').boundingBox())!.y);
+});
