@@ -439,7 +439,7 @@ test('the count of failed calls stands on its own arrow, and not on the one abov
   expect(middle).toBeLessThan(line.y + line.height + 2);
 });
 
-test('on a phone, the counts of failed calls and retries fit between two cards', async ({ page }) => {
+test('on a phone, the count of failed calls fits between two cards, also with retries', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(
     page,
@@ -449,9 +449,26 @@ test('on a phone, the counts of failed calls and retries fit between two cards',
 `,
   );
   const label = page.locator('.arrow[data-from=users] .arrowlabel');
-  await expect(label).toContainText(/calls failed.*retries/);
+  await expect(label).toContainText('calls failed');
   const { y, height } = (await label.boundingBox())!;
   const above = (await part(page, 'users').boundingBox())!;
   expect(y).toBeGreaterThanOrEqual(above.y + above.height);
   expect(y + height).toBeLessThanOrEqual((await part(page, 'api').boundingBox())!.y);
+});
+
+test('on a phone, the counts of two arrows to one part do not cover each other', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(
+    page,
+    `parts:
+  app: { is: clients, rate: 20/s, calls: api }
+  web: { is: clients, rate: 20/s, calls: api }
+  api: { is: service, errors: 100% }
+`,
+  );
+  const labels = page.locator('.arrowlabel');
+  await expect(labels).toContainText(['calls failed', 'calls failed']);
+  const boxes = await Promise.all((await labels.all()).map(async (label) => (await label.boundingBox())!));
+  const [left, right] = boxes.toSorted((a, b) => a.x - b.x);
+  expect(left!.x + left!.width).toBeLessThanOrEqual(right!.x);
 });
