@@ -23,7 +23,9 @@ export const dijkstraResult: ResultTeller<State> = (changed, without) => {
     .map((to) => ({ to, now: distanceTo(now.state, to), before: before ? distanceTo(before.state, to) : null }))
     .filter((each) => isNew || each.now !== each.before);
   const lost = moved.flatMap((each) => (each.now === null ? each.to : []));
-  const [farthest] = moved.filter((each) => each.now !== null).sort((a, b) => b.now! - a.now!);
+  // In either run: a repair shortens the long ways most.
+  const longest = (each: (typeof moved)[number]): number => Math.max(each.now!, isNew ? 0 : (each.before ?? 0));
+  const [farthest] = moved.filter((each) => each.now !== null).sort((a, b) => longest(b) - longest(a));
   // That a crashed node is out of reach says less than a longer way around it.
   if (farthest && !lost.some((node) => changed.worldView.isUp(node))) {
     const path = pathTo(now.state, farthest.to);
