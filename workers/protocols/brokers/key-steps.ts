@@ -83,6 +83,12 @@ export const keySteps: FamilySteps = {
       'Message {number} goes back into the queue: {from} has not acknowledged it.',
       '{from} 没有确认，消息 {number} 回到队列。',
     ),
+    'rabbitmq.silent': say(
+      '{node} misses the heartbeats of {from}, and closes the connection.',
+      '{node} 收不到 {from} 的心跳，关闭连接。',
+      'Messages that were not acknowledged on it go back into their queue.',
+      '这条连接上未确认的消息会回到队列。',
+    ),
     'kafka.rebalance_silent': say(
       'A silent member of {group} times out, and a rebalance begins.',
       '{group} 的一个成员会话超时，再均衡开始。',
