@@ -75,8 +75,8 @@ export const keySteps: FamilySteps = {
       '手动添加服务器后，分配策略从头开始，和 nginx 重载配置时一样。',
     ),
     lost_balance: say(
-      'A balancer uses a server until checks or failed requests take it out. Only a timeout tells the client of a lost request.',
-      '在健康检查或失败的请求把服务器摘除之前，均衡器会照常用它。请求丢失后，客户端要到超时才会察觉。',
+      'A balancer uses a server until checks or failed requests take it out.',
+      '在健康检查或失败的请求把服务器摘除之前，均衡器会照常用它。',
     ),
     'balance.panic': say(
       '{node} panics: too few servers are healthy, so it uses all.',
