@@ -208,9 +208,9 @@ function Sentence({ answer }: Pick<Asked, 'answer'>): ReactNode {
   const sentencesOf = (reasons: BranchAnswer['cause'] = []) =>
     keepUnits(reasons.map((reason) => keyStepText(reason, names) + (language === 'en' ? ' ' : '')).join(''));
   if (!answer.value) return null;
-  const { written, from, shownAt } = answer.value;
+  const { from, shownAt } = answer.value;
   // Without its label, the end of the run would be taken for the moment on the stage.
-  const isAboutLater = !written && shownAt?.at(-1)?.time !== from;
+  const isAboutLater = shownAt?.at(-1)?.time !== from;
   return (
     <>
       {isAboutLater ? <span className="hint">{text('answer.final')}</span> : null}
