@@ -3,7 +3,7 @@ export const texts = {
   'answer.ignored': 'This setting is <b>ignored</b> here. It takes effect with “{needs}”.',
   'answer.check.fails': '<b>{violation}</b>.',
   'answer.check.same': '{violation}, with or without the change.',
-  'answer.check.mended': 'This no longer happens: <b>{violation}</b>.',
+  'answer.check.mended': 'This <b>no longer happens</b>: {violation}.',
   'answer.majority.none': '<b>No leader</b> has a majority.',
   'answer.majority.down':
     '<b>No leader</b> has a majority: {count} of {all} servers {count:is|are} up and running, and {needed} {needed:is|are} needed.',

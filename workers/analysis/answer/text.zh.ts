@@ -2,7 +2,7 @@ export const texts = {
   'answer.ignored': '这项设置在这里<b>不起作用</b>，配合“{needs}”就会生效。',
   'answer.check.fails': '<b>{violation}</b>。',
   'answer.check.same': '无论是否改动，都有这个问题：{violation}。',
-  'answer.check.mended': '这个问题不再出现：<b>{violation}</b>。',
+  'answer.check.mended': '这个问题<b>不再出现</b>：{violation}。',
   'answer.majority.none': '<b>没有领导者</b>得到多数派的支持。',
   'answer.majority.down':
     '<b>没有领导者</b>得到多数派的支持：{all} 台服务器中只有 {count} 台在运行，至少需要 {needed} 台。',

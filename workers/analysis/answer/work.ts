@@ -105,7 +105,7 @@ function chooseClear(first: Finding, findings: readonly Finding[]): Finding {
   // Another group's harm and new failures come before a gain: failures alone may make the rest seem quicker.
   const failing = findings.find(({ without, with: changed }) => without.failed === 0 && changed.failed > 0);
   // Requests that fail send nothing on to other groups.
-  const isStarved = first.kind === 'missing' && failing && !isSameGroup(failing.group, first.group);
+  const isStarved = (stoppedSending ?? first).kind === 'missing' && failing && !isSameGroup(failing.group, first.group);
   if (!isStarved && (stoppedSending || first.size > 0)) return stoppedSending ?? first;
   const harmed = findings.find((each) => isUnserved(each) && !isSameGroup(each.group, first.group));
   if (harmed) return harmed;
