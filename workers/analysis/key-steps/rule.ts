@@ -7,6 +7,7 @@ import { KEY_STEPS_MAX, type FamilySteps, type StepWording } from '../../core/mo
 import { SECOND } from '../../core/model/time.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
+import { namesAny } from '../follow/faults.ts';
 import { findUnmetNeed } from '../runs/changed-settings.ts';
 import type { Period } from '../runs/recorder.ts';
 import { chooseBest, listCandidates, withoutRoutine, withRepetition, type Candidate } from './candidates.ts';
@@ -41,14 +42,29 @@ const isOwnAction = ({ source, event }: Worded, { without }: Action): boolean =>
 const isLeftAlone = ({ action, setup }: ComparedRun): boolean =>
   action !== undefined && !action.unedited && isSameJson(action.without, setup.interventions);
 
-/** Drops what would read as an effect of the action: old news, and the losses at the faults of other actions. */
+/** The nodes that other actions leave down or frozen. */
+function listStopped({ without }: Action): string[] {
+  const last = new Map(without.flatMap(({ do: each }) => ('node' in each ? [[each.node, each.kind] as const] : [])));
+  return [...last].flatMap(([node, kind]) =>
+    typeof node === 'string' && ['crash', 'pause'].includes(kind) ? node : [],
+  );
+}
+
+/** Drops what would read as an effect of the action: old news, and what the faults of other actions do. */
 function withoutOldNews(compared: ComparedRun, action: Action, { findOldNews = [] }: FamilySteps): ComparedRun {
   const { run, without } = compared;
   const isUsual = (each: Worded): boolean => !!without && hasEqual(without, each);
   const old = new Set(findOldNews.flatMap((find) => find(run.happenings, isUsual)));
   const own = run.happenings.filter((each) => isOwnAction(each, action));
   const hit = own.flatMap(({ args }) => args['node'] ?? args['link'] ?? []);
-  const isKept = (each: Worded): boolean => !old.has(each) && (!isLostToFault(each) || isLostAt(each, hit));
+  const stopped = listStopped(action).filter((node) => !hit.includes(node));
+  const usualTopics = new Set(without?.happenings.filter((each) => namesAny(each, stopped)).map(({ topic }) => topic));
+  // An action may make the way round another fault more frequent, as by retries.
+  const isOfOtherFault = (each: Worded): boolean =>
+    isLostToFault(each)
+      ? !isLostAt(each, hit)
+      : each.source === 'note' && usualTopics.has(each.topic) && namesAny(each, stopped);
+  const isKept = (each: Worded): boolean => !old.has(each) && !isOfOtherFault(each);
   // The other run loses the same old news, or new notes of that kind would seem usual.
   const isOld = occursIn({ ...run, happenings: run.happenings.filter((each) => old.has(each)) });
   const rest = without && keepOnly(without, (each) => isKept(each) && !isOld(each));

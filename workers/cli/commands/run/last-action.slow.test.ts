@@ -688,3 +688,40 @@ test('the table does not call work late that is still waiting, as run does not',
   const design = temporaryFile('design.yaml', `{ parts: { ${parts} }, until: 6s }`);
   expect((await say(['try', design, '--with', file])).out).toMatch(/^long waits +0 +\d+$/m);
 });
+
+test('the steps of a frozen consumer say why RabbitMQ gives it up', async () => {
+  const steps = await stepsOf('broker-work-queue', ['3s pause w2']);
+  expect(steps).toContain('broker misses the heartbeats of w2, and closes the connection.');
+});
+
+describe('a frozen database behind a cache that has crashed before', () => {
+  const system = `parts:
+  users: { is: clients, rate: 10/s, calls: api, timeout: 2s, retries: 1 }
+  api:
+    is: service
+    count: 2
+    timeout: 500ms
+    retries: 2
+    breaker: 5
+    breakerTime: 30s
+    steps: [{ work: 5ms }, { call: redis, otherwise: db }, { publish: mq/jobs }]
+  redis: { is: cache, ttl: 30s, keys: 50 }
+  db: { is: database, connections: 5, work: 20ms }
+  mq: { is: rabbitmq }
+  worker: { is: service, count: 2, consumes: mq/jobs, work: 30ms, calls: db, messageRetries: 3, messageBackOff: 30s }
+until: 90s`;
+  const actions = ['10s crash redis', '20s pause db'];
+
+  test('has no step about the cache, although retries double the calls to it', async () => {
+    expect((await stepsOf(temporaryFile('system.yaml', system), actions)).join()).not.toContain('redis');
+  });
+
+  test('is told by the requests that fail, and not by the messages that they no longer send', async () => {
+    expect(await answerTo(temporaryFile('system.yaml', system), actions)).toMatch(/\d+ requests from users fail/);
+  });
+});
+
+test('the answer to a repair in a search names the node that was farthest without it', async () => {
+  const answer = await answerTo('routing-textbook', ['1s crash x', '2s cut w-y', '3s restart x']);
+  expect(answer).toMatch(/^y is now 2 away from u instead of 12\./);
+});
