@@ -44,20 +44,3 @@ test.each([
   while (kernel.step(until * MILLISECOND));
   expect(kernel.folds.headline(kernel.world)).toMatchObject(counts);
 });
-
-test.each([
-  ['all fail if they go to one follower', ['S2'], { done: 0, failed: 2 }],
-  ['do not fail if they go to the leader too', ['S2', 'S1'], { done: 1, failed: 0 }],
-])('the first writes of a run %s', (_what, servers, counts) => {
-  const builtin = builtinScenarios.find(({ id }) => id === 'raft-leader-crash')!;
-  const isWrite = ({ request }: (typeof builtin.workload)[number]) => JSON.stringify(request).includes('propose');
-  const writes = builtin.workload.filter(isWrite).slice(0, 2 / servers.length);
-  const workload = [
-    ...builtin.workload.filter((each) => !isWrite(each)),
-    ...writes.flatMap((write) => servers.map((node) => ({ ...write, node }))),
-  ];
-  const scenario = { ...builtin, workload, interventions: [] };
-  const kernel = new Kernel({ scenario, seed: 1, registry, interventions: [], folds: 'metrics' });
-  while (kernel.step(SECOND));
-  expect(kernel.folds.headline(kernel.world)).toMatchObject(counts);
-});

@@ -38,8 +38,6 @@ type Leader = { readonly node: NodeId | null; readonly term: number };
 type Proposals = {
   /** The server that has accepted the last proposal; until one has, the first that has been asked in vain. */
   readonly proposer: NodeId | null;
-  /** The first refusal counts only with the next: its proposal may go to all servers, and another may accept it. */
-  readonly hasFirstRefusal?: boolean;
   /** The scheduled proposals that wait at a frozen `node`, by their numbers. `end` is the number of the next. */
   readonly unread: { readonly node: NodeId | null; readonly first: number; readonly end: number };
 };
@@ -155,13 +153,8 @@ function refuse(work: AccountDraft, event: TapeEvent, before: Proposals): Propos
   if (takesUnread(event, before)) return takeUnread(work, before, null);
   // A user writes to one server, and tries no other.
   const isFinal = event.by !== undefined && event.effects.every(({ kind }) => kind !== 'send');
-  const { proposer, unread, hasFirstRefusal } = before;
-  if (!failIfInVain(work, event.node, isFinal ? event.node : proposer)) {
-    return proposer === null ? { proposer: event.node, unread, hasFirstRefusal: true } : before;
-  }
-  if (isFinal) return before;
-  if (hasFirstRefusal) failIfInVain(work, event.node, proposer);
-  return { proposer, unread };
+  if (failIfInVain(work, event.node, isFinal ? event.node : before.proposer)) return before;
+  return { ...before, proposer: before.proposer ?? event.node };
 }
 
 /** Counts the entries that an event proposes, refuses or applies. One is lost when another is applied at its index. */
@@ -239,11 +232,11 @@ function logHeadline(cluster: Cluster): Headline<Memory> {
       unread: { node: null, first: 0, end: 0 },
     },
     observe(work, observed, memory) {
-      const { proposer, unread, hasFirstRefusal = false } = followEntries(cluster, work, observed, memory);
+      const { proposer, unread } = followEntries(cluster, work, observed, memory);
       const progress = hasRisingTerms ? loseEarlierTerms(cluster, work, observed, memory.progress) : memory.progress;
       const leader = followLeader(cluster, work, observed, memory.leader);
       loseAbandoned(cluster, work, observed);
-      return { leader, progress, proposer, unread, hasFirstRefusal };
+      return { leader, progress, proposer, unread };
     },
     unheard(work, { node, process, request, isFrozen }, memory) {
       const isProposal = process === protocol && (request as { readonly kind: string }).kind === 'propose';
