@@ -8,7 +8,7 @@ export const notes = {
   'dijkstra.improve': { weight: 62, slots: ['via', 'to', 'distanceVia', 'cost', 'distance', 'was'] },
   'dijkstra.replace': { weight: 62, slots: ['via', 'to', 'distanceVia', 'cost', 'distance', 'was'] },
   'dijkstra.equal': { weight: 61, slots: ['via', 'to', 'distanceVia', 'cost', 'distance', 'was', 'ways'] },
-  'dijkstra.keep': { weight: 45, slots: ['via', 'to', 'distanceVia', 'cost', 'distance', 'was'] },
+  'dijkstra.keep': { weight: 40, slots: ['via', 'to', 'distanceVia', 'cost', 'distance', 'was'] },
   'dijkstra.already-settled': { weight: 40, slots: ['via', 'to', 'distanceVia', 'cost', 'distance', 'was'] },
   'dijkstra.done': { weight: 75, slots: ['source', 'settled', 'unreachable'] },
   'dijkstra.computed': { weight: 30, slots: ['source', 'reached', 'nodes'] },
