@@ -86,8 +86,8 @@ export const keySteps: FamilySteps = {
     'rabbitmq.silent': say(
       '{node} misses the heartbeats of {from}, and closes the connection.',
       '{node} 收不到 {from} 的心跳，关闭连接。',
-      'Messages that were not acknowledged on it go back into their queue.',
-      '这条连接上未确认的消息会回到队列。',
+      'When a consumer’s connection closes, its unacknowledged messages are requeued.',
+      '消费者的连接一断，它未确认的消息就重新入队。',
     ),
     'kafka.rebalance_silent': say(
       'A silent member of {group} times out, and a rebalance begins.',
