@@ -124,7 +124,7 @@ export const texts = {
   'answer.work.idle': 'No new {work} are sent from then on, with or without the change.',
   'answer.work.pending': 'The number of {work} still waiting is <b>{now}</b> instead of {before}.',
   'answer.work.chance': 'The mean delay differs, but in so short a run that may be chance.',
-  'answer.work.late': '{now} {now:waits|wait} too long: {share}, against {shareBefore} without the change.',
+  'answer.work.late': 'Of the rest, {now} {now:waits|wait} too long.',
   'answer.work.turned-up': '{count} of the {work} that seemed lost before the change {count:is|are} done after all.',
   'answer.work.gone': '<b>No</b> {work} {harm}, instead of {before}.',
   'answer.work.offered': 'The number of new {work} goes from {before} to <b>{now}</b>.',

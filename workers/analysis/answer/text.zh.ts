@@ -117,7 +117,7 @@ export const texts = {
   'answer.work.idle': '无论是否改动，此后都没有新的{work}。',
   'answer.work.pending': '{work}有 <b>{now}</b> 个仍在等待，原来是 {before} 个。',
   'answer.work.chance': '平均时延有变化，但运行太短，可能只是偶然。',
-  'answer.work.late': '等待过久的有 {now} 个，占 {share}，原来是 {shareBefore}。',
+  'answer.work.late': '其余的有 {now} 个等待过久。',
   'answer.work.turned-up': '改动之前看似已丢失的{work}中，有 {count} 个最终完成了。',
   'answer.work.gone': '<b>不再有</b>{work}{harm}，原来有 {before} 个。',
   'answer.work.offered': '{work}数量从 {before} 变为 <b>{now}</b>。',

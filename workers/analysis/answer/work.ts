@@ -262,11 +262,9 @@ function withNewOffers(finding: Finding, { from, with: { underWay } }: TwoRuns):
 }
 
 /** After a sentence on losses, tells the late work too, lest all the rest seem to be done in time. */
-function tellLate({ kind, without, with: changed }: Finding, { args }: AnswerSentence): AnswerSentence[] {
-  if (kind !== 'lost' || !('all' in args) || changed.late + without.late === 0) return [];
-  const shareOf = ({ late, judged }: GroupCounts): string => formatShare(late / Math.max(1, judged));
-  const shares = { share: shareOf(changed), shareBefore: shareOf(without) };
-  return [{ key: 'answer.work.late', args: { now: formatCount(changed.late), ...shares } }];
+function tellLate({ kind, with: { late } }: Finding, { args }: AnswerSentence): AnswerSentence[] {
+  if (kind !== 'lost' || !('all' in args) || late === 0) return [];
+  return [{ key: 'answer.work.late', args: { now: formatCount(late) } }];
 }
 
 /** Failures from before the change are in its counts only if it undoes them, which nobody would guess. */
