@@ -50,7 +50,8 @@ function explainDelay(story: UnitStory): FateReason[] {
   const { kind, where, duration } = largest;
   const visitsToEnd = trail.visits.slice(0, trail.visits.findIndex((visit) => visit === path.at(-1)) + 1);
   const isWait = ['timer', 'retry', 'wait'].includes(kind);
-  const searched = isWait ? visitsToEnd : path;
+  // A suspect may hold up a call that is given up, and so is not on the critical path.
+  const searched = isWait || story.suspects.length > 0 ? visitsToEnd : path;
   const obstacles = listObstacles(searched, trail, [...STOPS, 'hold']);
   const causes = obstacles.filter((each) => mayExplain(each, story)).slice(0, 1);
   const share = { says: shares[kind], args: { where, time: formatDelay(duration) } };
