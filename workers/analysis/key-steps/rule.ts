@@ -42,12 +42,11 @@ const isOwnAction = ({ source, event }: Worded, { without }: Action): boolean =>
 const isLeftAlone = ({ action, setup }: ComparedRun): boolean =>
   action !== undefined && !action.unedited && isSameJson(action.without, setup.interventions);
 
-/** The nodes that other actions leave down or frozen. */
-function listStopped({ without }: Action): string[] {
-  const last = new Map(without.flatMap(({ do: each }) => ('node' in each ? [[each.node, each.kind] as const] : [])));
-  return [...last].flatMap(([node, kind]) =>
-    typeof node === 'string' && ['crash', 'pause'].includes(kind) ? node : [],
-  );
+/** The nodes that earlier actions have crashed or frozen for good. */
+function listFailedBefore({ at, without }: Action): unknown[] {
+  const last = new Map(without.flatMap((each) => ('node' in each.do ? [[each.do.node, each] as const] : [])));
+  const lasting = [...last].filter(([, each]) => each.at.time <= at.time && ['crash', 'pause'].includes(each.do.kind));
+  return lasting.map(([node]) => node);
 }
 
 /** Drops what would read as an effect of the action: old news, and what the faults of other actions do. */
@@ -57,13 +56,12 @@ function withoutOldNews(compared: ComparedRun, action: Action, { findOldNews = [
   const old = new Set(findOldNews.flatMap((find) => find(run.happenings, isUsual)));
   const own = run.happenings.filter((each) => isOwnAction(each, action));
   const hit = own.flatMap(({ args }) => args['node'] ?? args['link'] ?? []);
-  const stopped = listStopped(action).filter((node) => !hit.includes(node));
-  const usualTopics = new Set(without?.happenings.filter((each) => namesAny(each, stopped)).map(({ topic }) => topic));
-  // An action may make the way round another fault more frequent, as by retries.
+  const failed = listFailedBefore(action).filter((node) => !hit.some((each) => each === node));
+  const isAboutFailed = (each: Worded): boolean => each.source === 'note' && namesAny(each, failed);
+  // Retries may make the usual notes about such a node more frequent, and so seem to be news.
+  const usualTopics = new Set(without?.happenings.filter(isAboutFailed).map(({ topic }) => topic));
   const isOfOtherFault = (each: Worded): boolean =>
-    isLostToFault(each)
-      ? !isLostAt(each, hit)
-      : each.source === 'note' && usualTopics.has(each.topic) && namesAny(each, stopped);
+    isLostToFault(each) ? !isLostAt(each, hit) : isAboutFailed(each) && usualTopics.has(each.topic);
   const isKept = (each: Worded): boolean => !old.has(each) && !isOfOtherFault(each);
   // The other run loses the same old news, or new notes of that kind would seem usual.
   const isOld = occursIn({ ...run, happenings: run.happenings.filter((each) => old.has(each)) });

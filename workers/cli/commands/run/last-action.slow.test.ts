@@ -676,10 +676,8 @@ until: 40s`;
   expect(answer).toMatch(/^A smaller share of requests from users /);
 });
 
-test('late work is compared by its share, since a repair changes how much there is', async () => {
-  expect(await answerTo('message-slow-subscriber', ['1391ms crash print'])).toMatch(
-    /wait too long: \d+%, against \d+% without the change\./,
-  );
+test('beside more losses, less late work is not told as a gain', async () => {
+  expect(await answerTo('message-slow-subscriber', ['1391ms crash print'])).toMatch(/Of the rest, \d+ wait too long\./);
 });
 
 test('the table does not call work late that is still waiting, as run does not', async () => {
@@ -713,7 +711,9 @@ until: 90s`;
   const actions = ['10s crash redis', '20s pause db'];
 
   test('has no step about the cache, although retries double the calls to it', async () => {
-    expect((await stepsOf(temporaryFile('system.yaml', system), actions)).join()).not.toContain('redis');
+    const steps = (await stepsOf(temporaryFile('system.yaml', system), actions)).join();
+    expect(steps).toContain('calls to db fail at once');
+    expect(steps).not.toContain('redis');
   });
 
   test('is told by the requests that fail, and not by the messages that they no longer send', async () => {
@@ -724,4 +724,28 @@ until: 90s`;
 test('the answer to a repair in a search names the node that was farthest without it', async () => {
   const answer = await answerTo('routing-textbook', ['1s crash x', '2s cut w-y', '3s restart x']);
   expect(answer).toMatch(/^y is now 2 away from u instead of 12\./);
+});
+
+test.each([
+  ['routing-maintenance', ['30s cut A-C'], 'B and D recompute routes'],
+  ['application-lost-write', ['7.5s crash db2', '0.5s pause db1'], 'db2 becomes the primary'],
+])('in %s, a node that crashes later stays in the steps from before', async (scenario, actions, step) => {
+  expect((await stepsOf(scenario, actions)).join()).toContain(step);
+});
+
+test('a longer path that changes nothing is no step of a repair', async () => {
+  const steps = await stepsOf('routing-textbook', ['1s crash x', '2s cut w-y', '3s restart x']);
+  expect(steps).toContain('y is reached via x, at distance 2.');
+  expect(steps.join()).not.toContain('Nothing changes');
+});
+
+test('the example of a delay names the dead cache that its request has retried', async () => {
+  const system = `parts:
+  users: { is: clients, rate: 10/s, calls: api, timeout: 30s }
+  api: { is: service, timeout: 30s, retries: 2, steps: [{ work: 10ms }, { call: redis, otherwise: db }] }
+  redis: { is: cache, ttl: 30s, keys: 5 }
+  db: { is: database, connections: 5, work: 60ms }
+until: 20s`;
+  const answer = await answerTo(temporaryFile('system.yaml', system), ['2s crash redis', '5s restart redis']);
+  expect(answer).toMatch(/one of the requests: redis is down/);
 });
