@@ -10,11 +10,6 @@ export type WordedFact = { readonly says: InEachLanguage; readonly args: NoteArg
 export const isFault = (reason: object): reason is WordedFact =>
   'says' in reason && [facts.down, facts.paused, facts.cut].some((says) => says === reason.says);
 
-export const namesAny = ({ args }: Pick<WordedFact, 'args'>, ids: readonly unknown[]): boolean =>
-  Object.values(args)
-    .flat()
-    .some((id) => ids.includes(id));
-
 /** A fault of several nodes or links, narrowed to those of `ids`; nothing if it has none of them. */
 export function narrowFault({ says, args }: WordedFact, ids: readonly string[]): WordedFact[] {
   return Object.entries(args).flatMap(([slot, named]) => {

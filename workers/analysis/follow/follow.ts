@@ -12,9 +12,9 @@ import { isNamed, REFUSED } from '../../core/model/work/account.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
-import { happeningsOf } from '../key-steps/happenings.ts';
+import { happeningsOf, namesAny } from '../key-steps/happenings.ts';
 import { fillIn, namesIn } from '../key-steps/wording.ts';
-import { isFault, listFaults, namesAny, narrowFault, type WordedFact } from './faults.ts';
+import { isFault, listFaults, narrowFault, type WordedFact } from './faults.ts';
 import {
   explainDone,
   explainFailure,

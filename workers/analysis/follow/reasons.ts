@@ -1,9 +1,9 @@
 /** Finds the facts that explain a unit's fate. */
 import type { DelaySpan } from '../../core/contract/follow.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import { isLostAt, isLostToFault, type Happening } from '../key-steps/happenings.ts';
+import { isLostAt, isLostToFault, namesAny, type Happening } from '../key-steps/happenings.ts';
 import { formatDelay } from '../runs/effect/words.ts';
-import { findCutLink, listFaults, listFaultsNamed, namesAny, type WordedFact } from './faults.ts';
+import { findCutLink, listFaults, listFaultsNamed, type WordedFact } from './faults.ts';
 import { facts, shares } from './sentences.ts';
 import { findBusy, type Trail, type UnitVisit } from './trail.ts';
 

@@ -22,6 +22,11 @@ export type Happening = {
 export const isLostToFault = ({ key }: Happening): boolean =>
   ['lost.cut', 'lost.receiver-down', 'lost.paused'].includes(key);
 
+export const namesAny = ({ args }: Pick<Happening, 'args'>, ids: readonly unknown[]): boolean =>
+  Object.values(args)
+    .flat()
+    .some((id) => ids.includes(id));
+
 /** Whether a packet is lost to the fault of one of these nodes or links. */
 export const isLostAt = (happening: Happening, places: readonly unknown[]): boolean =>
   isLostToFault(happening) && places.includes(happening.args[happening.key === 'lost.cut' ? 'link' : 'node']);

@@ -7,12 +7,11 @@ import { KEY_STEPS_MAX, type FamilySteps, type StepWording } from '../../core/mo
 import { SECOND } from '../../core/model/time.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
-import { namesAny } from '../follow/faults.ts';
 import { findUnmetNeed } from '../runs/changed-settings.ts';
 import type { Period } from '../runs/recorder.ts';
 import { chooseBest, listCandidates, withoutRoutine, withRepetition, type Candidate } from './candidates.ts';
 import { narrowToMembers, type ChangedMembers } from './changed-members.ts';
-import { isLostAt, isLostToFault } from './happenings.ts';
+import { isLostAt, isLostToFault, namesAny } from './happenings.ts';
 import { happensAnyway, hasEqual, occursIn } from './news.ts';
 import { keepOnly, readWithAndWithout, type Action, type ComparedRun } from './reading.ts';
 import { asEarlierAction, asScripted, asUsual, changesNothing, isIgnored, usuallyAt } from './sentences.ts';
