@@ -33,7 +33,8 @@ test.use(withoutMotion);
 const PHONE = { width: 390, height: 844 };
 const QUESTION = /What if a link on it breaks\?$/;
 const CUT = 'Cut Denver–Kansas City';
-const REROUTED = /^Traffic goes through Houston instead\. \d+ probes are lost, and the trip takes [\d.]+\sms instead/;
+const REROUTED =
+  /^Final result\. Traffic goes through Houston instead\. \d+ probes are lost, and the trip takes [\d.]+\sms instead/;
 
 const heading = (page: Page): Locator => answerCard(page).getByRole('heading');
 const sentence = (page: Page): Locator => answerCard(page).locator('.answer');
@@ -111,7 +112,9 @@ test('a cut after the last message changes nothing, and the answer says so', asy
 test('a scenario with two runs answers by comparing them', async ({ page }) => {
   await openScenario(page, 'balance-unequal');
   await ask(page, 'Show the answer');
-  await expect(sentence(page)).toHaveText(/^Two choices: [\d.]+\sms on average instead of [\d.]+\sm?s\./);
+  await expect(sentence(page)).toHaveText(
+    /^Final result\. Two choices: [\d.]+\sms on average instead of [\d.]+\sm?s\./,
+  );
   await expect(answerCard(page).getByRole('columnheader')).toContainText([/Round-robin/, /Power of two/]);
 });
 
@@ -301,7 +304,7 @@ test.describe('in Chinese on a phone', () => {
     await visit(page, '?paused');
     await expect(heading(page)).toHaveText(/如果途中有一条链路断了呢？$/);
     await inCard(page, '切断 Denver–Kansas City').tap();
-    await expect(sentence(page)).toHaveText(/^流量改走 Houston。丢了 \d+ 个探测包/, WORK);
+    await expect(sentence(page)).toHaveText(/^最终结果。流量改走 Houston。丢了 \d+ 个探测包/, WORK);
     for (const part of [heading(page), sentence(page), page.locator('.stage')]) {
       await expect(part).toBeInViewport({ ratio: 1 });
     }
