@@ -184,7 +184,7 @@ export class AccountFold implements Fold<Kept> {
     const { world, worldView } = this.#present();
     work.noteIntervention(event);
     const dropped = world.lastDropped?.event === event.event ? world.lastDropped.packet : null;
-    kept.memory = this.headline.observe(work, { event, worldView, dropped }, kept.memory);
+    kept.memory = this.headline.observe(work, { scenario: this.#scenario, event, worldView, dropped }, kept.memory);
     for (const effect of event.effects) {
       const { kind } = effect;
       if ((kind === 'node' && !effect.up) || kind === 'removed-node') work.failAllOf(effect.node);
@@ -207,7 +207,7 @@ export class AccountFold implements Fold<Kept> {
     for (const request of kept.unheard) {
       if (request.time > until) break;
       const work = new AccountDraft(kept.account, this.#rules, request.time, request.node, listener);
-      kept.memory = this.headline.unheard!(work, request, kept.memory);
+      kept.memory = this.headline.unheard!(work, request, kept.memory, this.#scenario);
       passed++;
     }
     if (passed > 0) kept.unheard = kept.unheard.slice(passed);

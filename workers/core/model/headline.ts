@@ -66,6 +66,7 @@ export type Statistic = 'mean' | 'p99';
 
 /** An event, the simulation state after it, and the packet that it dropped, if any. */
 export type Observed = {
+  readonly scenario: Scenario;
   readonly event: TapeEvent;
   readonly worldView: WorldView;
   readonly dropped: DroppedPacket | null;
@@ -132,7 +133,7 @@ export interface Headline<Memory extends Json = Json> {
    */
   observe(work: AccountDraft, observed: Observed, memory: Memory): Memory;
   /** Records a scheduled request to a node that is down or frozen, and returns the next `memory`. */
-  unheard?(work: AccountDraft, request: UnheardRequest, memory: Memory): Memory;
+  unheard?(work: AccountDraft, request: UnheardRequest, memory: Memory, scenario: Scenario): Memory;
 }
 
 /**

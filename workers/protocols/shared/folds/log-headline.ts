@@ -36,7 +36,10 @@ type Cluster = {
 type Leader = { readonly node: NodeId | null; readonly term: number };
 
 type Proposals = {
-  /** The server that has accepted the last proposal; until one has, the first that has been asked in vain. */
+  /**
+   * The server that has accepted or forwarded the last proposal; until one has, the first that has been asked. What it refuses, or
+   * misses while it is down, has failed: the clients have found no new leader. Refusals elsewhere count in no run.
+   */
   readonly proposer: NodeId | null;
   /** The scheduled proposals that wait at a frozen `node`, by their numbers. `end` is the number of the next. */
   readonly unread: { readonly node: NodeId | null; readonly first: number; readonly end: number };
@@ -96,15 +99,16 @@ function followLeader(cluster: Cluster, work: AccountDraft, { event, worldView }
   return leader;
 }
 
-/**
- * A proposal that a server refuses, or misses while it is down, has failed if no other server has accepted one since
- * this one did: the clients have not found a new leader. Those to other servers count in no run, with a leader or not.
- */
-function failIfInVain(work: AccountDraft, server: NodeId | null, proposer: NodeId | null): boolean {
-  if (server !== proposer) return false;
+function countRefusal(work: AccountDraft): void {
   work.send(REFUSED);
   work.fail(REFUSED);
-  return true;
+}
+
+/** Whether the scenario sends a write to the leader too. It then counts there alone. */
+function asksLeaderToo({ workload }: Scenario, work: AccountDraft, asked: Pick<TapeEvent, 'node' | 'time'>): boolean {
+  return workload.some(
+    ({ time, node }) => time === asked.time && node !== asked.node && node === work.agreement?.value,
+  );
 }
 
 /** Counts pending entries beyond the leader's log as lost once a server follows that leader: nobody pursues them. */
@@ -138,27 +142,37 @@ function takeUnread(work: AccountDraft, { proposer, unread }: Proposals, entry: 
   return { proposer, unread: { ...unread, first: unread.first + 1 } };
 }
 
-function accept(work: AccountDraft, event: TapeEvent, before: Proposals, entry: string): Proposals {
-  if (takesUnread(event, before)) return takeUnread(work, before, entry);
-  const { proposer, unread } = before;
-  work.send(entry);
-  // A user's write does not show the scenario's clients where the leader is.
-  if (event.by !== undefined) return before;
+/** Notes that a server has taken a write. A user's write does not show the scenario's clients where to go. */
+function noteTaker(work: AccountDraft, { by, input, node }: TapeEvent, before: Proposals): Proposals {
+  if (by !== undefined || input.kind !== 'request') return before;
   // Clients that have found another server no longer wait for the frozen one.
-  if (proposer !== null && proposer !== event.node) work.failAllOf(proposer);
-  return { proposer: event.node, unread };
+  if (before.proposer !== null && before.proposer !== node) work.failAllOf(before.proposer);
+  return { proposer: node, unread: before.unread };
 }
 
-function refuse(work: AccountDraft, event: TapeEvent, before: Proposals): Proposals {
+function accept(work: AccountDraft, event: TapeEvent, before: Proposals, entry: string): Proposals {
+  if (takesUnread(event, before)) return takeUnread(work, before, entry);
+  work.send(entry);
+  return noteTaker(work, event, before);
+}
+
+function refuse(work: AccountDraft, { scenario, event, worldView }: Observed, before: Proposals): Proposals {
+  const to = event.effects.find((effect) => effect.kind === 'send')?.to;
+  const isForwarded = to && reachableNodes(worldView)(event.node!).has(to) && !worldView.isPaused(to);
+  // A forwarded write counts where it arrives.
+  if (isForwarded && takesUnread(event, before)) work.passOn(unreadKey(before.unread.first));
   if (takesUnread(event, before)) return takeUnread(work, before, null);
+  if (isForwarded) return noteTaker(work, event, before);
   // A user writes to one server, and tries no other.
-  const isFinal = event.by !== undefined && event.effects.every(({ kind }) => kind !== 'send');
-  if (failIfInVain(work, event.node, isFinal ? event.node : before.proposer)) return before;
-  return { ...before, proposer: before.proposer ?? event.node };
+  const isByUser = event.by !== undefined;
+  const proposer = before.proposer ?? event.node;
+  if (isByUser || (event.node === proposer && !asksLeaderToo(scenario, work, event))) countRefusal(work);
+  return isByUser ? before : { ...before, proposer };
 }
 
 /** Counts the entries that an event proposes, refuses or applies. One is lost when another is applied at its index. */
-function followEntries(cluster: Cluster, work: AccountDraft, { event }: Observed, before: Proposals): Proposals {
+function followEntries(cluster: Cluster, work: AccountDraft, observed: Observed, before: Proposals): Proposals {
+  const { event } = observed;
   const { words, refuses } = cluster;
   const hasRestarted = event.input.kind === 'start' && event.node === before.unread.node;
   let proposals = hasRestarted ? { ...before, unread: { ...before.unread, node: null } } : before;
@@ -169,7 +183,7 @@ function followEntries(cluster: Cluster, work: AccountDraft, { event }: Observed
     if (key === words.proposes) {
       proposals = accept(work, event, proposals, entryIn(args));
     } else if (isNote(effect, refuses) && event.input.kind === 'request') {
-      proposals = refuse(work, event, proposals);
+      proposals = refuse(work, observed, proposals);
     } else if (key === words.applies) {
       work.deliver(entryIn(args));
       const next = numberKey(Number(args[words.index]) + 1);
@@ -238,11 +252,11 @@ function logHeadline(cluster: Cluster): Headline<Memory> {
       loseAbandoned(cluster, work, observed);
       return { leader, progress, proposer, unread };
     },
-    unheard(work, { node, process, request, isFrozen }, memory) {
+    unheard(work, { node, time, process, request, isFrozen }, memory, scenario) {
       const isProposal = process === protocol && (request as { readonly kind: string }).kind === 'propose';
       if (!isProposal) return memory;
       const proposer = memory.proposer ?? node;
-      if (!isFrozen) failIfInVain(work, node, proposer);
+      if (!isFrozen && node === proposer && !asksLeaderToo(scenario, work, { node, time })) countRefusal(work);
       return isFrozen && node === proposer ? { ...memory, ...addUnread(work, node, memory) } : { ...memory, proposer };
     },
   };
