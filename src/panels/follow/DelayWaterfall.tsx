@@ -67,9 +67,11 @@ export function DelayWaterfall({ spans, title }: Props): ReactNode {
 
 function RowName({ spans }: Row): ReactNode {
   const text = useText();
-  const [{ where, kind, timer }] = spans;
-  const ending = timer && timerLine(timer, 'next');
-  if (ending) return text('follow.span.until', { ending: translate(ending.key, ending.args, use(NamesContext)) });
+  const [{ where, kind, timer, retriedAt }] = spans;
+  const line = timer && timerLine(timer, 'next');
+  const ending = line && translate(line.key, line.args, use(NamesContext));
+  if (ending && retriedAt) return text('follow.span.until-retry', { ending, retriedAt });
+  if (ending) return text('follow.span.until', { ending });
   if (kind !== 'transmission' && kind !== 'propagation' && !isNetwork(spans[0])) {
     return text(`follow.span.${kind}`, { where });
   }

@@ -41,5 +41,6 @@ export const texts = {
   'follow.span.timer': 'timer at {where}',
   'follow.span.retry': '{where} retransmits',
   'follow.span.until': 'waits until {ending}',
+  'follow.span.until-retry': 'waits until {ending}, then tries {retriedAt}',
   'follow.span.wait': 'waits at {where}',
 } as const;

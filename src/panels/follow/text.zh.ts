@@ -40,5 +40,6 @@ export const texts = {
   'follow.span.timer': '{where} 的定时器',
   'follow.span.retry': '{where} 等待重传',
   'follow.span.until': '等到：{ending}',
+  'follow.span.until-retry': '等到：{ending}，再尝试 {retriedAt}',
   'follow.span.wait': '在 {where} 等待',
 } as const;

@@ -862,3 +862,15 @@ test('a repair that recovers lost writes is told so, and no end of an outage is 
   expect(figures).toContainEqual({ name: 'failed', without: 17, with: 0 });
   expect(sentences.filter(({ key }) => key.startsWith('answer.outage.ends'))).toEqual([]);
 });
+
+test('a back-off names the dead part that is tried again, also if no packet goes there', async () => {
+  const system = `parts:
+  users: { is: clients, rate: 5/s, calls: api }
+  api: { is: service, retries: 2, calls: db }
+  db: { is: database }`;
+  const { act, send } = await open(readShort(system, registry).scenario);
+  await act(1000, { kind: 'crash', node: 'db' });
+  const { spans } = await send(2000, 'users');
+  const backOffs = spans.filter(({ timer }) => timer?.timer.startsWith('back-off'));
+  expect(backOffs.map(({ retriedAt }) => retriedAt)).toEqual(['db', 'db']);
+});

@@ -8,7 +8,7 @@ import { isSameJson } from '../../core/util/canonical.ts';
 export type NameOf = (node: string | null) => string;
 
 /** An event of a path, with the one that it has waited for. */
-export type Station = Pick<UnitVisit, 'event' | 'node' | 'arrival' | 'activity'> & {
+export type Station = Pick<UnitVisit, 'event' | 'node' | 'arrival' | 'activity' | 'retriedAt'> & {
   readonly previous: Station | undefined;
 };
 
@@ -64,7 +64,7 @@ function kindOfWait({ event: { input, effects } }: Station): DelaySpan['kind'] {
 }
 
 function stretchesTo(visit: Station, nameOf: NameOf): Stretch[] {
-  const { previous, arrival, event } = visit;
+  const { previous, arrival, event, retriedAt } = visit;
   if (!previous) return [{ where: nameOf(visit.node), kind: 'wait', to: event.time }];
   if (arrival) {
     const inTransit = stretchesInTransit(previous, arrival, visit, nameOf);
@@ -72,7 +72,8 @@ function stretchesTo(visit: Station, nameOf: NameOf): Stretch[] {
   }
   if (previous.activity) return [{ where: nameOf(previous.node), kind: previous.activity, to: event.time }];
   const { node, process, input } = event;
-  const timer = input.kind === 'timer' && { timer: { node, process, timer: input.timer } };
+  const retry = typeof retriedAt === 'string' && { retriedAt: nameOf(retriedAt) };
+  const timer = input.kind === 'timer' && { timer: { node, process, timer: input.timer }, ...retry };
   return [{ where: nameOf(node ?? previous.node), kind: kindOfWait(visit), to: event.time, ...timer }];
 }
 

@@ -31,6 +31,8 @@ export type UnitVisit = {
   readonly arrival: Departure | undefined;
   readonly label: ReturnType<NonNullable<UnitTrace['label']>>;
   readonly isPaused: boolean;
+  /** The node at which this visit tries the unit again. */
+  readonly retriedAt?: Json | undefined;
   /** What the unit does at this node from now on. */
   activity: Activity | undefined;
 };
@@ -124,6 +126,7 @@ export class Trail {
       previous,
       isPaused: node !== null && kernel.worldView.isPaused(node),
       label: this.trace.label?.(),
+      retriedAt: happenings.find(({ key }) => this.roles[key] === 'retry')?.args['to'],
       // A duplicate that arrives does not interrupt the work on the first copy.
       activity: arrival && last?.activity === 'work' && activity === 'queue' ? 'work' : activity,
     });

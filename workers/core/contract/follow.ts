@@ -37,6 +37,8 @@ export type DelaySpan = {
   readonly duration: Nanoseconds;
   /** The timer that ends the span. */
   readonly timer?: { readonly node: NodeId | null; readonly process: string | null; readonly timer: string };
+  /** The node at which the unit is tried again when that timer expires. */
+  readonly retriedAt?: string;
 };
 
 export type Followed = KeySteps & {

@@ -160,7 +160,7 @@ export const texts = {
   'service.timer.publish.next': 'a publish of {node} times out',
   'service.timer.message.next': '{node} retries a message',
   'service.timer.wait.next': 'a call of {node} times out',
-  'service.timer.back-off.next': '{node} ends its back-off before a retry',
+  'service.timer.back-off.next': '{node} ends its back-off',
   'service.timer.sample.next': '{node} reports its utilisation',
   'service.timer.exit.next': '{node} exits',
   'service.timer.timeout.next': '{node} gives up on requests that are overdue',

@@ -147,7 +147,7 @@ export const texts = {
   'service.timer.publish.next': '{node} 等待发布确认超时',
   'service.timer.message.next': '{node} 重试一条消息',
   'service.timer.wait.next': '{node} 的一次调用超时',
-  'service.timer.back-off.next': '{node} 重试前的退避结束',
+  'service.timer.back-off.next': '{node} 退避结束',
   'service.timer.sample.next': '{node} 上报利用率',
   'service.timer.exit.next': '{node} 退出',
   'service.timer.timeout.next': '{node} 放弃已超时的请求',
