@@ -21,8 +21,6 @@ import { RunWatch, type Wanted } from './run-watch.ts';
 const PARTS = 8;
 /** The time that a failover may take after the protocol's own timeouts. */
 const FAILOVER_MAX = 5 * SECOND;
-/** A recovery is awaited for this long after the change. */
-const RECOVERY_MAX = 60 * SECOND;
 /** A protocol misses a silent peer within its settling time, and gives it up within this many. */
 export const DETECTION_SETTLINGS = 3;
 /** Two runs go beyond their end only up to this many events. */
@@ -175,7 +173,7 @@ export function* outlastFailover(runs: TwoRuns, hasNews: (longer: TwoRuns) => bo
   const isDown = (report: WorkReport): boolean =>
     outagesSince(report, Math.max(runs.from, report.headline.time - CALM)).length > 0;
   const wasDownAnyway = isInOutage(runs.without, runs.until);
-  const patience = Math.min(RECOVERY_MAX, longestBackOff(runs) + 2 * (kernel.settling + FAILOVER_MAX));
+  const patience = longestBackOff(runs) + 2 * (kernel.settling + FAILOVER_MAX);
   const longer = yield* extend(runs, (report, elapsed) => isDown(report) && elapsed < patience);
   const hasEnded =
     !isInOutage(longer.with, longer.until) || (wasDownAnyway && !isInOutage(longer.without, longer.until));
