@@ -102,11 +102,10 @@ function rankInKind(happening: Worded, action: Worded | undefined, news: number,
   return 6 * inResult + 3 * news + Number(isAfter) + Number(namesTarget);
 }
 
-/** Tests whether a happening names what the action hits. Elsewhere, a retransmission may be news by chance. */
-function nearTo(action: Worded | undefined, { scenario }: Setup): (happening: Worded) => boolean {
+/** The nodes or links that an action hits, and the ends of those links. */
+function listHit(action: Worded | undefined, { scenario }: Setup): unknown[] {
   const targets: unknown[] = [action?.args['node'] ?? action?.args['link'] ?? []].flat();
-  const hit = targets.flatMap((id) => [id, ...(scenario.topology.links.find((link) => link.id === id)?.ends ?? [])]);
-  return ({ args }) => hit.length === 0 || Object.values(args).some((value) => hit.includes(value));
+  return targets.flatMap((id) => [id, ...(scenario.topology.links.find((link) => link.id === id)?.ends ?? [])]);
 }
 
 const isInCalm = ({ calm }: HappeningsRead, { source, event }: Worded): boolean =>
@@ -129,14 +128,17 @@ export function listCandidates(
   const counterpartOf = counterpartIn(others[0], run);
   const notes = listNotes(setup, followed);
   const action = run.happenings.find(({ source }) => source === 'action');
-  const isNearAction = nearTo(action, setup);
+  const hit = listHit(action, setup);
   const answeredUntil = deadlineAfter(action?.event.time ?? 0, setup.scenario);
   const best = new Map<string, Ranked>();
   for (const happening of run.happenings) {
     const { source, key, kind, event } = happening;
     const note = notes.get(key);
     const weight = weigh(happening, note);
-    if (weight <= 0 || isInCalm(run, happening) || (note?.isTransport && !isNearAction(happening))) continue;
+    if (weight <= 0 || isInCalm(run, happening)) continue;
+    const named = Object.values(happening.args).filter((value) => hit.includes(value)).length;
+    // Far from the action, a retransmission may be news by chance.
+    if (note?.isTransport && hit.length > 0 && named === 0) continue;
     const counterpart = weight >= STORY_WEIGHT ? counterpartOf(happening) : undefined;
     const isAlwaysNews = source === 'action' || counterpart !== undefined;
     const news = isAlwaysNews
@@ -145,7 +147,8 @@ export function listCandidates(
     // A healthy run has handshakes too.
     if (news === 0 && note?.isTransport) continue;
     const inResult = countInResult(run, happening, news > 0);
-    const rank = rankInKind(happening, action, news, inResult);
+    // Of the ways to a finished job's result, that across the changed link comes first.
+    const rank = rankInKind(happening, action, news, inResult) + Number(run.hasEnded && inResult > 0 && named > 1);
     // A later action of the same kind is a step of its own.
     const group = source === 'action' && event.time === action?.event.time ? `first ${kind}` : kind;
     if (!outranks(happening, rank, best.get(group), answeredUntil)) continue;

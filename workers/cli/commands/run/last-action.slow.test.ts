@@ -749,3 +749,21 @@ until: 20s`;
   const answer = await answerTo(temporaryFile('system.yaml', system), ['2s crash redis', '5s restart redis']);
   expect(answer).toMatch(/one of the requests: redis is down/);
 });
+
+test('a step of Dijkstra crosses the link whose cost has changed', async () => {
+  expect(await stepsOf('routing-textbook', ['1s crash y', '2s cost w-z 1'])).toContain(
+    'z is reached via w, at distance 5.',
+  );
+});
+
+test('an answer waits for a heartbeat timeout that ends the outage after over a minute', async () => {
+  const system = `parts:
+  users: { is: clients, rate: 2/s, calls: web }
+  web: { is: service, publishes: mq/jobs }
+  mq: { is: rabbitmq, heartbeat: 30s }
+  mailer: { is: service, count: 2, consumes: mq/jobs }
+until: 20s`;
+  expect(await answerTo(temporaryFile('mail.yaml', system), ['5s pause mailer-1'])).toMatch(
+    /^The recovery waits for the heartbeat timeout\..* The outage lasts \d\d/,
+  );
+});
