@@ -12,7 +12,7 @@ import { partName, type RequestSite } from '../../../protocols/systems/service/l
 import { listParts } from '../../../protocols/systems/service/load/parts.ts';
 import { service } from '../../../protocols/systems/service/protocol.ts';
 import { FAILED_GUARD, OWN_DOING } from '../report/rows.ts';
-import { isLoss } from '../report/shares.ts';
+import { isLoss, onlyFails } from '../report/shares.ts';
 import { rateOfCalls, rateOfJobs, type Observation } from './observation.ts';
 import { describeAftermath, describeNewPrimary, describePlace, findOverload, isQueue, type Scene } from './reason.ts';
 import { inEachLanguage, joinClauses, type Clause } from './words.ts';
@@ -76,10 +76,13 @@ function findPlace(scene: Scene): (RequestSite & Partial<Charge>) | undefined {
     (charge) => canExplainHarm(scene, charge) && origins.some(({ nodes }) => nodes.includes(originOf(charge))),
   );
   const backlog = origins.flatMap(({ name }) => stretch.last.backlogs.get(name) ?? []);
+  const failing = findFailedCalls(scene);
+  // A crashed publisher loses the messages that it holds, whatever becomes of the calls to it.
+  const isHolder = isOfMessages && onlyFails(scene.finding) && failing?.reason === 'down';
   return (
     rankPlaces([...charges, ...listShortWaits(scene)])[0]?.place ??
     backlog.find(({ node }) => node === scene.failure.target) ??
-    findFailedCalls(scene) ??
+    (isHolder ? { ...failing, via: [] } : failing) ??
     backlog[0]
   );
 }

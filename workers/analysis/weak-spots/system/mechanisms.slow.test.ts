@@ -137,3 +137,15 @@ test('a short timeout at a cut link is the reason, and not a queue that is there
   covers: { is: service, work: 5ms }`;
   expect(search(parts, 'cut', 'front-1-covers').spot.reason).toBe('Calls from front wait up to 100 ms for covers.');
 });
+
+test('a message that a publisher takes with it is not explained by the calls to that publisher', () => {
+  const parts = `
+  users: { is: clients, rate: 50/s, calls: lb }
+  lb: { is: balancer, like: nginx, calls: api }
+  api: { is: service, count: 2, work: 1ms, publishes: bus/events }
+  bus: { is: kafka }
+  index: { is: service, work: 1ms, consumes: bus/events }
+links: { latency: 40ms }`;
+  const { spot } = search(parts, 'crash', 'api-1', 5);
+  expect(spot.reason).toBe('Not all messages are kept until api-1 is back.');
+});

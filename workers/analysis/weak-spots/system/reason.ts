@@ -16,7 +16,7 @@ import { service } from '../../../protocols/systems/service/protocol.ts';
 import { formatTime } from '../../runs/effect/words.ts';
 import { rateOfCalls, rateOfJobs, type Stretch } from './observation.ts';
 import type { Clause } from './words.ts';
-import { isLoss } from '../report/shares.ts';
+import { isLoss, onlyFails } from '../report/shares.ts';
 import { formatShare } from '../../../core/util/share.ts';
 
 /** One trial: `stretch` is the period that is explained, and `usual` the time before the failure. */
@@ -234,7 +234,7 @@ function describeCall(place: RequestSite, scene: Scene): Clause[] {
 
 /** Messages that wait at a broker or a consumer, or are lost there. */
 function describeMessages({ node, part, reason }: RequestSite, { failure, finding, parts }: Scene): Clause[] {
-  const isLost = isLoss(finding);
+  const isLost = isLoss(finding) || onlyFails(finding);
   const isConsumer = parts.some(({ name }) => name === part);
   const slots = { node, part };
   const isErring = reason === 'erring' || (failure.fault === 'errors' && node === failure.target);
