@@ -67,6 +67,9 @@ export function warningsOf(scenario: Scenario, registry: Registry): Warning[] {
   return checks.flatMap((check) => check(scenario, registry));
 }
 
+/** Whether a warning says that the scenario ends too soon. */
+export const isAboutEnd = ({ key }: Warning): boolean => ['warning.late-events', 'warning.late-load'].includes(key);
+
 /** A warning in the command line's JSON. */
 export type WrittenWarning = { readonly code: string; readonly text: string };
 

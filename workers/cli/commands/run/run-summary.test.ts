@@ -71,3 +71,9 @@ events: [{ at: 1s, cut: [api-1, mq] }]`;
     expect((await say(['run', file, '--until', until])).out).toMatch(/^Cause: the link api-1-mq is cut/m);
   }
 });
+
+test('a run with `--until` has no warning about the end that it replaces', async () => {
+  const file = temporaryFile('late.yaml', 'run: raft\nuntil: 1s\nevents: [{ at: 2s, crash: n1 }]');
+  expect((await say(['run', file])).error).toContain('The scenario ends at 1s');
+  expect((await say(['run', file, '--until', '3s'])).error).toBe('');
+});

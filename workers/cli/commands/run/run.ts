@@ -2,7 +2,7 @@ import type { Kernel } from '../../../core/kernel/kernel.ts';
 import { InputError } from '../../../io/text/input-error.ts';
 import { recordingWarnings } from '../../../io/recordings/replay-report.ts';
 import { registryFor } from '../../../io/scenarios/needs.ts';
-import { warningsOf, type WrittenWarning } from '../../../io/scenarios/warnings.ts';
+import { isAboutEnd, warningsOf, type WrittenWarning } from '../../../io/scenarios/warnings.ts';
 import type { StepTables } from '../../../core/model/presentation/steps.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { nativeDigest, runUntilInterrupted } from '../shared/execution.ts';
@@ -182,10 +182,10 @@ export async function run(
   const ofRecording = recording
     ? [...recordingWarnings(recording, registry), ...networkWarnings(recording, registry, terminal)]
     : [];
-  const warnings = warn(
-    [...ofOptions, ...ofRecording, ...warningsOf({ ...scenario, interventions }, registry)],
-    terminal,
+  const ofScenario = warningsOf({ ...scenario, interventions }, registry).filter(
+    (warning) => options.until === undefined || !isAboutEnd(warning),
   );
+  const warnings = warn([...ofOptions, ...ofRecording, ...ofScenario], terminal);
   const kernel = kernelOf({ scenario, registry }, interventions, { isUnwatched: isUnwatched(options) });
   warnOfUnusedSeed(options, kernel, terminal);
   const following = await loadFollowing(options, kernel, catalog);
