@@ -1,7 +1,7 @@
 // The view that explains a run stands on the stage with its network.
 import { readFile } from 'node:fs/promises';
 import { isAccessible } from './support/accessible.ts';
-import { button, cutOneByOne, link, openScenario, visit, WORK } from './support/person.ts';
+import { button, cutOneByOne, goTo, link, node, openScenario, settle, visit, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test('the logs frame the entry in question, also at the crashed leader, and go into a saved picture', async ({
@@ -72,4 +72,20 @@ test('on a phone one of two runs shows its view at a key step', async ({ page })
   await openScenario(page, 'balance-losing-a-server');
   await button(page, 'Next').click();
   await expect(page.locator('.viewring')).toBeVisible();
+});
+
+test('the packets of a crashed leader that wait at a paused server share one row', async ({ page }) => {
+  await openScenario(page, 'raft-election', '1 s');
+  await node(page, 'S4').click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Pause node' }).click();
+  await goTo(page, '2 s');
+  await node(page, 'S3').click({ button: 'right' });
+  await page
+    .getByRole('menuitem', { name: /^Crash/ })
+    .first()
+    .click();
+  await settle(page);
+  await goTo(page, '2.1 s');
+  const rows = page.getByRole('figure', { name: 'Sequence diagram' }).getByText(/^Append no-op, sent/);
+  await expect(rows).toHaveText([/sent earlier ×\d+$/]);
 });

@@ -2,7 +2,6 @@
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { EventChunk } from '../../../workers/service/contract.ts';
-import { formatDuration } from '../../base/i18n/format.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { messageLabel } from '../../base/i18n/message-names.ts';
 import { translate, translateOr } from '../../base/i18n/text.ts';
@@ -88,9 +87,7 @@ export function listItems(chunk: EventChunk, hidden?: readonly string[]): Item[]
     const name = messageLabel(message, process);
     // Its row is below the sender's crash, where a dead node would seem to send.
     const outlivesSender = faults.some((fault) => fault.from === from && sent < fault.sent && fault.sent < ended);
-    const label = outlivesSender
-      ? translate('stage-view.sent-at', { label: name, time: formatDuration(carried.flight.transmitStart) })
-      : name;
+    const label = outlivesSender ? translate('stage-view.sent-earlier', { label: name }) : name;
     const look = `k-${hue}`;
     return { packet, from, to, sent, ended, label, look, time: endedAt, isLost: lost !== null };
   });

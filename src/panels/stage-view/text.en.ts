@@ -20,7 +20,7 @@ export const texts = {
   'stage-view.without': 'Without the change',
   'stage-view.with': 'With the change',
   'stage-view.sample': 'A sample of {count} keys',
-  'stage-view.sent-at': '{label}, sent at {time}',
+  'stage-view.sent-earlier': '{label}, sent earlier',
   'stage-view.omitted': '{count} hidden',
   'stage-view.down': 'down',
   'stage-view.up': 'restarts',

@@ -20,7 +20,7 @@ export const texts = {
   'stage-view.without': '改动前',
   'stage-view.with': '改动后',
   'stage-view.sample': '抽样 {count} 个键',
-  'stage-view.sent-at': '{label}，{time} 时已发出',
+  'stage-view.sent-earlier': '{label}，此前已发出',
   'stage-view.omitted': '略去 {count} 个',
   'stage-view.down': '宕机',
   'stage-view.up': '重启',
