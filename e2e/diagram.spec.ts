@@ -472,3 +472,21 @@ test('on a phone, the counts of two arrows to one part do not cover each other',
   const [left, right] = boxes.toSorted((a, b) => a.x - b.x);
   expect(left!.x + left!.width).toBeLessThanOrEqual(right!.x);
 });
+
+test('a small card shows a long queue in the place of its load', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(
+    page,
+    `parts:
+  users: { is: clients, rate: 200/s, calls: a }
+  a: { is: service, work: 1ms, calls: b }
+  b: { is: service, work: 1ms, calls: c }
+  c: { is: service, work: 1ms, calls: db }
+  db: { is: service, workers: 1, work: 20ms }
+`,
+  );
+  const topOf = async (locator: Locator) => Math.round((await locator.boundingBox())!.y);
+  const line = part(page, 'db').locator('.load');
+  expect(await topOf(line.getByText(/^queue \d+/))).toBe(await topOf(line));
+  expect(await topOf(line.getByText(/busy/))).toBeLessThan(await topOf(line));
+});

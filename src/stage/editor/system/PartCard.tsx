@@ -241,7 +241,7 @@ export function PartDetails(props: Props): ReactNode {
   return (
     <>
       {load && (load.instances > 0 || load.waiting > 0) ? (
-        <span className="load">
+        <span className="load" data-queued={load.waiting > load.workers}>
           <span>{percent === null ? '–' : text('system.busy', { percent })}</span> <Waiting {...props} />
           <i style={{ backgroundSize: `${percent ?? 0}% 100%` }} />
         </span>
