@@ -108,6 +108,16 @@ function listHit(action: Worded | undefined, { scenario }: Setup): unknown[] {
   return targets.flatMap((id) => [id, ...(scenario.topology.links.find((link) => link.id === id)?.ends ?? [])]);
 }
 
+const countNamed = ({ args }: Worded, hit: readonly unknown[]): number =>
+  hit.filter((id) => Object.values<unknown>(args).includes(id)).length;
+
+/** Far from the action, a retransmission may be news by chance. */
+const isFar = (happening: Worded, hit: readonly unknown[]): boolean => hit.length > 0 && !countNamed(happening, hit);
+
+/** Of the ways to a finished job's result, that across the changed link comes first. */
+const crossesLink = ({ hasEnded }: HappeningsRead, step: Worded, inResult: number, hit: readonly unknown[]): boolean =>
+  hasEnded && inResult > 0 && countNamed(step, hit) > 1;
+
 const isInCalm = ({ calm }: HappeningsRead, { source, event }: Worded): boolean =>
   source === 'note' && calm !== undefined && covers(calm, event.time);
 
@@ -135,10 +145,7 @@ export function listCandidates(
     const { source, key, kind, event } = happening;
     const note = notes.get(key);
     const weight = weigh(happening, note);
-    if (weight <= 0 || isInCalm(run, happening)) continue;
-    const named = Object.values(happening.args).filter((value) => hit.includes(value)).length;
-    // Far from the action, a retransmission may be news by chance.
-    if (note?.isTransport && hit.length > 0 && named === 0) continue;
+    if (weight <= 0 || isInCalm(run, happening) || (note?.isTransport && isFar(happening, hit))) continue;
     const counterpart = weight >= STORY_WEIGHT ? counterpartOf(happening) : undefined;
     const isAlwaysNews = source === 'action' || counterpart !== undefined;
     const news = isAlwaysNews
@@ -147,8 +154,7 @@ export function listCandidates(
     // A healthy run has handshakes too.
     if (news === 0 && note?.isTransport) continue;
     const inResult = countInResult(run, happening, news > 0);
-    // Of the ways to a finished job's result, that across the changed link comes first.
-    const rank = rankInKind(happening, action, news, inResult) + Number(run.hasEnded && inResult > 0 && named > 1);
+    const rank = rankInKind(happening, action, news, inResult) + Number(crossesLink(run, happening, inResult, hit));
     // A later action of the same kind is a step of its own.
     const group = source === 'action' && event.time === action?.event.time ? `first ${kind}` : kind;
     if (!outranks(happening, rank, best.get(group), answeredUntil)) continue;
