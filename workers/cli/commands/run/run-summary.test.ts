@@ -77,3 +77,20 @@ test('a run with `--until` has no warning about the end that it replaces', async
   expect((await say(['run', file])).error).toContain('The scenario ends at 1s');
   expect((await say(['run', file, '--until', '3s'])).error).toBe('');
 });
+
+test.each([
+  ['crash: mailer-1', 'cut: [mailer-2, mq]', 'the link mailer-2-mq is cut'],
+  ['cut: [mailer-2, mq]', 'crash: mailer-1', 'mailer-1 is down'],
+  ['crash: mailer-1', 'pause: mailer-2', 'mailer-2 is paused'],
+  ['crash: mailer-1', 'crash: mailer-2', 'mailer is down'],
+])('after %s, which one consumer makes up for, %s is the cause', async (first, second, cause) => {
+  const system = `parts:
+  users: { is: clients, rate: 10/s, calls: api }
+  api: { is: service, publishes: mq/jobs }
+  mq: { is: rabbitmq, heartbeat: 1s }
+  mailer: { is: service, count: 2, consumes: mq/jobs }
+until: 16s
+events: [{ at: 1s, ${first} }, { at: 12s, ${second} }]`;
+  const { out } = await say(['run', temporaryFile('mail.yaml', system)]);
+  expect(/^Cause: .*/m.exec(out)?.[0]).toContain(cause);
+});

@@ -17,7 +17,7 @@ function meanBusy(node: NodeId, { worldView }: Locator): number {
   return state ? state.workers * (state.load.seconds.at(-1) ?? 1) : Infinity;
 }
 
-/** Where a consumer's backlog is held up: at its stopped instances and busy workers or, without any, at the broker. */
+/** Where a consumer's backlog is held up: at its stopped instances, its busy workers, or the broker. */
 export function locateBacklog(part: Part, locator: Locator): readonly RequestSite[] {
   const locateWorkers = (node: NodeId) =>
     locator.contents(node).workers.map((_job, turn) => locator.behindQueue(node, 'waiting', turn));
@@ -27,7 +27,8 @@ export function locateBacklog(part: Part, locator: Locator): readonly RequestSit
   // Ordinary work explains less than a fault at the broker if an instance is idle, now or often.
   const isIdle = (node: NodeId): boolean => locateWorkers(node).length === 0 || meanBusy(node, locator) < SATURATED;
   const hasRoom = held.every(isQueue) && wanted.some(isIdle);
-  return held.length === 0 || (hasRoom && !atBroker.every(isQueue)) ? atBroker : held;
+  const faults = atBroker.filter((place) => !isQueue(place));
+  return held.length === 0 || (hasRoom && faults.length > 0) ? atBroker : [...held, ...faults];
 }
 
 type Group = NonNullable<ReturnType<typeof findConsumerGroup>>;
@@ -63,10 +64,15 @@ function chargeLasting(part: Part, group: Group, start: Nanoseconds, period: Per
   // Consumers that catch up, with no further fault since, are not overloaded: they work off what the first has left.
   const isUndisturbed = !hasFaultBetween(period.query.faults, start, period.last.time);
   const isCatchingUp = isUndisturbed && held.every(isQueue) && group.recent.done > group.recent.offered;
-  const onset = isIdle || isCatchingUp ? locateOnset(part, group, start, period) : [];
+  const onset = locateOnset(part, group, start, period);
+  // Where only faults hold the backlog up, those like the one that began the outage explain it.
+  const isLikeOnset = (place: RequestSite) =>
+    onset.some((first) => first.part === place.part && first.reason === place.reason);
+  const faults = held.some(isQueue) ? [] : held.filter(isLikeOnset);
+  const blamed = isIdle || isCatchingUp ? onset : faults;
   // Messages whose handling has failed are charged where it did. The other failures are the broker's drops.
   const dropped = Math.max(0, group.recent.failed - countInPeriod(period, part.nodes, 'failed'));
-  return spread(onset.length > 0 ? onset : held, start, (dropped + group.overdue + group.pending) * FAILURE_WEIGHT);
+  return spread(blamed.length > 0 ? blamed : held, start, (dropped + group.overdue + group.pending) * FAILURE_WEIGHT);
 }
 
 export function chargeBacklog(part: Part, period: Period, locator: Locator): readonly Charge[] {
