@@ -25,6 +25,7 @@ export const raftDefinition = defineEntry({
     protocol: 'raft',
     words: raftElection,
     refuses: ['raft.propose-refused', 'raft.propose-refused-transfer', 'raft.forward'],
+    forwards: 'raft.forward',
     hasRisingTerms: true,
     reconfigures: ['raft.configuration', 'raft.joint'],
     voters(worldView, leader) {

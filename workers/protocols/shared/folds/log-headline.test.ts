@@ -93,3 +93,20 @@ test('writes that wait at a frozen follower count once when it forwards them', (
   expect(countWrites(240, likeEtcd, pause)).toMatchObject({ offered: 8, done: 4, overdue: 4 });
   expect(countWrites(240, likeEtcd, pause, resume)).toMatchObject({ offered: 8, done: 8 });
 });
+
+test('a write that is forwarded to a frozen leader counts once', () => {
+  const pause: Timed = [740 * MILLISECOND, { kind: 'pause', node: 'S2' }];
+  const resume: Timed = [800 * MILLISECOND, { kind: 'resume', node: 'S2' }];
+  expect(countWrites(240, likeEtcd, pause, resume)).toMatchObject({ offered: 8, done: 8 });
+});
+
+test('a write that is forwarded only after its follower’s disk has synced counts once', () => {
+  const slowDisks: Change = ({ processes, workload }) => ({
+    processes: processes.map((spec) => ({
+      ...spec,
+      config: { ...spec.config, like: 'etcd', syncDelay: 20 * MILLISECOND },
+    })),
+    workload: workload.map((each, at) => (at === 0 ? each : { ...each, time: (600 + 10 * at) * MILLISECOND })),
+  });
+  expect(countWrites(240, slowDisks)).toMatchObject({ offered: 8, done: 8 });
+});

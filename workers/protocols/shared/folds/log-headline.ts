@@ -19,6 +19,8 @@ type Cluster = {
   readonly words: Election;
   /** The notes by which a server turns a proposal down. */
   readonly refuses: readonly NoteKey[];
+  /** The one of these by which it sends the proposal on to its `leader`. */
+  readonly forwards?: NoteKey;
   /** If the log's terms never decrease, applying an entry also fails the later pending entries of earlier terms. */
   readonly hasRisingTerms?: true;
   /** For a log whose new leader appends nothing, and so replaces none of the entries that it has never heard of. */
@@ -37,8 +39,8 @@ type Leader = { readonly node: NodeId | null; readonly term: number };
 
 type Proposals = {
   /**
-   * The server that has accepted or forwarded the last proposal; until one has, the first that has been asked. What it refuses, or
-   * misses while it is down, has failed: the clients have found no new leader. Refusals elsewhere count in no run.
+   * The server that has accepted or forwarded the last proposal, or else was asked first. What it refuses, or misses
+   * while it is down, has failed: the clients have found no new leader. Refusals elsewhere count in no run.
    */
   readonly proposer: NodeId | null;
   /** The scheduled proposals that wait at a frozen `node`, by their numbers. `end` is the number of the next. */
@@ -104,7 +106,7 @@ function countRefusal(work: AccountDraft): void {
   work.fail(REFUSED);
 }
 
-/** Whether the scenario sends a write to the leader too. It then counts there alone. */
+/** Whether the scenario asks the leader at the same instant. A write to all servers counts there alone. */
 function asksLeaderToo({ workload }: Scenario, work: AccountDraft, asked: Pick<TapeEvent, 'node' | 'time'>): boolean {
   return workload.some(
     ({ time, node }) => time === asked.time && node !== asked.node && node === work.agreement?.value,
@@ -156,12 +158,15 @@ function accept(work: AccountDraft, event: TapeEvent, before: Proposals, entry: 
   return noteTaker(work, event, before);
 }
 
-function refuse(work: AccountDraft, { scenario, event, worldView }: Observed, before: Proposals): Proposals {
-  const to = event.effects.find((effect) => effect.kind === 'send')?.to;
-  const isForwarded = to && reachableNodes(worldView)(event.node!).has(to) && !worldView.isPaused(to);
-  // A forwarded write counts where it arrives.
-  if (isForwarded && takesUnread(event, before)) work.passOn(unreadKey(before.unread.first));
-  if (takesUnread(event, before)) return takeUnread(work, before, null);
+/** @param leader if the server forwards the write: its receiver */
+function refuse(work: AccountDraft, observed: Observed, before: Proposals, leader: unknown): Proposals {
+  const { scenario, event, worldView } = observed;
+  const isForwarded = typeof leader === 'string' && reachableNodes(worldView)(event.node!).has(leader);
+  if (takesUnread(event, before)) {
+    // A forwarded write counts where it arrives.
+    if (isForwarded) work.passOn(unreadKey(before.unread.first));
+    return takeUnread(work, before, null);
+  }
   if (isForwarded) return noteTaker(work, event, before);
   // A user writes to one server, and tries no other.
   const isByUser = event.by !== undefined;
@@ -183,7 +188,7 @@ function followEntries(cluster: Cluster, work: AccountDraft, observed: Observed,
     if (key === words.proposes) {
       proposals = accept(work, event, proposals, entryIn(args));
     } else if (isNote(effect, refuses) && event.input.kind === 'request') {
-      proposals = refuse(work, observed, proposals);
+      proposals = refuse(work, observed, proposals, key === cluster.forwards && args['leader']);
     } else if (key === words.applies) {
       work.deliver(entryIn(args));
       const next = numberKey(Number(args[words.index]) + 1);
