@@ -21,6 +21,8 @@ import { RunWatch, type Wanted } from './run-watch.ts';
 const PARTS = 8;
 /** The time that a failover may take after the protocol's own timeouts. */
 const FAILOVER_MAX = 5 * SECOND;
+/** A recovery is awaited for this long after the change. */
+const RECOVERY_MAX = 60 * SECOND;
 /** A protocol misses a silent peer within its settling time, and gives it up within this many. */
 export const DETECTION_SETTLINGS = 3;
 /** Two runs go beyond their end only up to this many events. */
@@ -173,7 +175,10 @@ export function* outlastFailover(runs: TwoRuns, hasNews: (longer: TwoRuns) => bo
   const isDown = (report: WorkReport): boolean =>
     outagesSince(report, Math.max(runs.from, report.headline.time - CALM)).length > 0;
   const wasDownAnyway = isInOutage(runs.without, runs.until);
-  const patience = longestBackOff(runs) + 2 * (kernel.settling + FAILOVER_MAX);
+  const usual = Math.min(RECOVERY_MAX, longestBackOff(runs) + 2 * (kernel.settling + FAILOVER_MAX));
+  // Only a heartbeat finds a frozen node, and its timeout may be minutes.
+  const freezes = kernel.setup.interventions.some((each) => each.at.time === runs.from && each.do.kind === 'pause');
+  const patience = Math.max(usual, freezes ? kernel.settling : 0);
   const longer = yield* extend(runs, (report, elapsed) => isDown(report) && elapsed < patience);
   const hasEnded =
     !isInOutage(longer.with, longer.until) || (wasDownAnyway && !isInOutage(longer.without, longer.until));
