@@ -114,9 +114,11 @@ const countNamed = ({ args }: Worded, hit: readonly unknown[]): number =>
 /** Far from the action, a retransmission may be news by chance. */
 const isFar = (happening: Worded, hit: readonly unknown[]): boolean => hit.length > 0 && !countNamed(happening, hit);
 
-/** Of the ways to a finished job's result, that across the changed link comes first. */
-const crossesLink = ({ hasEnded }: HappeningsRead, step: Worded, inResult: number, hit: readonly unknown[]): boolean =>
-  hasEnded && inResult > 0 && countNamed(step, hit) > 1;
+/** Whether a finished job's result has a path across the changed link, and this happening names that link's ends. */
+function crossesLink({ hasEnded, result = {} }: HappeningsRead, happening: Worded, hit: readonly unknown[]): boolean {
+  const hasLink = (path: unknown[]) => path.some((node, at) => hit.includes(node) && hit.includes(path[at + 1]));
+  return hasEnded && countNamed(happening, hit) > 1 && Object.values(result).filter(Array.isArray).some(hasLink);
+}
 
 const isInCalm = ({ calm }: HappeningsRead, { source, event }: Worded): boolean =>
   source === 'note' && calm !== undefined && covers(calm, event.time);
@@ -154,7 +156,7 @@ export function listCandidates(
     // A healthy run has handshakes too.
     if (news === 0 && note?.isTransport) continue;
     const inResult = countInResult(run, happening, news > 0);
-    const rank = rankInKind(happening, action, news, inResult) + Number(crossesLink(run, happening, inResult, hit));
+    const rank = rankInKind(happening, action, news, inResult) + Number(crossesLink(run, happening, hit));
     // A later action of the same kind is a step of its own.
     const group = source === 'action' && event.time === action?.event.time ? `first ${kind}` : kind;
     if (!outranks(happening, rank, best.get(group), answeredUntil)) continue;

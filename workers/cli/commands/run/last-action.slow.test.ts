@@ -767,3 +767,18 @@ until: 20s`;
     /^The recovery waits for the heartbeat timeout\..* The outage lasts \d\d/,
   );
 });
+
+test('no step of Dijkstra crosses a changed link that the result avoids', async () => {
+  expect((await stepsOf('routing-textbook', ['1s cost x-y 9'])).join()).not.toContain('y is reached via x');
+});
+
+test('the answer to a crash does not wait for the heartbeat that ends an earlier pause’s outage', async () => {
+  const system = `parts:
+  users: { is: clients, rate: 2/s, calls: web }
+  web: { is: service, publishes: mq/jobs }
+  mq: { is: rabbitmq }
+  mailer: { is: service, count: 2, consumes: mq/jobs }
+until: 20s`;
+  const answer = await answerTo(temporaryFile('mail.yaml', system), ['3s pause mailer-1', '5s crash web']);
+  expect(answer).toContain('At 20 s the system has not recovered');
+});
