@@ -67,7 +67,8 @@ function lossOf(finding: Finding): number {
 export const isLoss = (finding: Finding): boolean =>
   isUnserved(finding) && (finding.group.hasDeadLetters ? lossOf(finding) > 0 : finding.kind === 'lost');
 
-export const onlyFails = ({ with: { failed, late } }: Finding): boolean => failed > 0 && late === 0;
+/** Whether the harm is failures alone, however few. */
+export const onlyFails = ({ without, with: now }: Finding): boolean => now.failed > without.failed && now.late === 0;
 
 export const lostShareOf = ({ findings }: Spot): number => Math.max(0, ...findings.map(lossOf));
 

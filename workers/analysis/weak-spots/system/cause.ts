@@ -77,7 +77,7 @@ function findPlace(scene: Scene): (RequestSite & Partial<Charge>) | undefined {
   );
   const backlog = origins.flatMap(({ name }) => stretch.last.backlogs.get(name) ?? []);
   const failing = findFailedCalls(scene);
-  // A crashed publisher loses the messages that it holds, whatever becomes of the calls to it.
+  // A crashed node loses the messages that it holds, whatever becomes of the calls to it.
   const isHolder = isOfMessages && onlyFails(scene.finding) && failing?.reason === 'down';
   return (
     rankPlaces([...charges, ...listShortWaits(scene)])[0]?.place ??
