@@ -874,3 +874,9 @@ test('a back-off names the dead part that is tried again, also if no packet goes
   const backOffs = spans.filter(({ timer }) => timer?.timer.startsWith('back-off'));
   expect(backOffs.map(({ retriedAt }) => retriedAt)).toEqual(['db', 'db']);
 });
+
+test('a write that an etcd follower forwards is followed to its commit', async () => {
+  const cluster = 'nodes: 3\nrun: { raft: { like: etcd } }\nevents: [{ at: 10ms, request: campaign, on: n1 }]';
+  const { send } = await open(readShort(cluster, registry).scenario);
+  expect(answerOf(await send(1000, 'n2'))).toMatch(/^Committed after 3(\.\d+)? ms/);
+});

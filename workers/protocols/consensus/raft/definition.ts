@@ -24,8 +24,8 @@ export const raftDefinition = defineEntry({
   ...measureLog({
     protocol: 'raft',
     words: raftElection,
-    refuses: ['raft.propose-refused', 'raft.propose-refused-transfer', 'raft.forward'],
-    forwards: 'raft.forward',
+    refuses: ['raft.propose-refused', 'raft.propose-refused-transfer'],
+    forwards: ['raft.forward'],
     hasRisingTerms: true,
     reconfigures: ['raft.configuration', 'raft.joint'],
     voters(worldView, leader) {

@@ -82,9 +82,9 @@ test.each([240, 1100])('a forwarded write counts only at the leader, which has c
   expect(countWrites(changedAt, likeEtcd)).toMatchObject({ offered: 8, done: 8 });
 });
 
-test('a write that is forwarded over a cut link fails', () => {
+test('a write that is forwarded over a cut link stays overdue', () => {
   const cuts = ['S2', 'S3', 'S4', 'S5'].map((peer): Timed => [1490 * MILLISECOND, { kind: 'cut', link: `S1-${peer}` }]);
-  expect(countWrites(240, likeEtcd, ...cuts)).toMatchObject({ offered: 8, done: 4, failed: 4 });
+  expect(countWrites(240, likeEtcd, ...cuts)).toMatchObject({ offered: 8, done: 4, overdue: 4 });
 });
 
 test('writes that wait at a frozen follower count once when it forwards them', () => {
@@ -98,6 +98,7 @@ test('a write that is forwarded to a frozen leader counts once', () => {
   const pause: Timed = [740 * MILLISECOND, { kind: 'pause', node: 'S2' }];
   const resume: Timed = [800 * MILLISECOND, { kind: 'resume', node: 'S2' }];
   expect(countWrites(240, likeEtcd, pause, resume)).toMatchObject({ offered: 8, done: 8 });
+  expect(countWrites(240, likeEtcd, pause).offered).toBe(8);
 });
 
 test('a write that is forwarded only after its follower’s disk has synced counts once', () => {

@@ -3,6 +3,7 @@ import { isNote, type NoteKey } from '../../../core/model/note.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
+import { objectIn } from '../../../core/model/recorded.ts';
 import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -19,8 +20,8 @@ type Cluster = {
   readonly words: Election;
   /** The notes by which a server turns a proposal down. */
   readonly refuses: readonly NoteKey[];
-  /** The one of these by which it sends the proposal on to its `leader`. */
-  readonly forwards?: NoteKey;
+  /** The notes by which it sends a proposal on to its leader. */
+  readonly forwards?: readonly NoteKey[];
   /** If the log's terms never decrease, applying an entry also fails the later pending entries of earlier terms. */
   readonly hasRisingTerms?: true;
   /** For a log whose new leader appends nothing, and so replaces none of the entries that it has never heard of. */
@@ -144,30 +145,27 @@ function takeUnread(work: AccountDraft, { proposer, unread }: Proposals, entry: 
   return { proposer, unread: { ...unread, first: unread.first + 1 } };
 }
 
-/** Notes that a server has taken a write. A user's write does not show the scenario's clients where to go. */
-function noteTaker(work: AccountDraft, { by, input, node }: TapeEvent, before: Proposals): Proposals {
-  if (by !== undefined || input.kind !== 'request') return before;
-  // Clients that have found another server no longer wait for the frozen one.
-  if (before.proposer !== null && before.proposer !== node) work.failAllOf(before.proposer);
-  return { proposer: node, unread: before.unread };
+/** The key of a write on its way from a follower to the leader, which both know by its data. It sorts after entries. */
+function forwardedKey({ input }: TapeEvent): string {
+  const write = input.kind === 'request' ? input.request : 'message' in input ? input.message : null;
+  return `write:${JSON.stringify(objectIn(write)['data'])}`;
 }
 
+/** Counts a write that a server appends or forwards, under the key `entry` from now on. */
 function accept(work: AccountDraft, event: TapeEvent, before: Proposals, entry: string): Proposals {
   if (takesUnread(event, before)) return takeUnread(work, before, entry);
+  const { proposer, unread } = before;
+  if (event.input.kind === 'receive') work.rename(forwardedKey(event), entry);
   work.send(entry);
-  return noteTaker(work, event, before);
+  // A user's write does not show the scenario's clients where to go, nor does a forwarded one.
+  if (event.by !== undefined || event.input.kind !== 'request') return before;
+  // Clients that have found another server no longer wait for the frozen one.
+  if (proposer !== null && proposer !== event.node) work.failAllOf(proposer);
+  return { proposer: event.node, unread };
 }
 
-/** @param leader if the server forwards the write: its receiver */
-function refuse(work: AccountDraft, observed: Observed, before: Proposals, leader: unknown): Proposals {
-  const { scenario, event, worldView } = observed;
-  const isForwarded = typeof leader === 'string' && reachableNodes(worldView)(event.node!).has(leader);
-  if (takesUnread(event, before)) {
-    // A forwarded write counts where it arrives.
-    if (isForwarded) work.passOn(unreadKey(before.unread.first));
-    return takeUnread(work, before, null);
-  }
-  if (isForwarded) return noteTaker(work, event, before);
+function refuse(work: AccountDraft, { scenario, event }: Observed, before: Proposals): Proposals {
+  if (takesUnread(event, before)) return takeUnread(work, before, null);
   // A user writes to one server, and tries no other.
   const isByUser = event.by !== undefined;
   const proposer = before.proposer ?? event.node;
@@ -178,7 +176,7 @@ function refuse(work: AccountDraft, observed: Observed, before: Proposals, leade
 /** Counts the entries that an event proposes, refuses or applies. One is lost when another is applied at its index. */
 function followEntries(cluster: Cluster, work: AccountDraft, observed: Observed, before: Proposals): Proposals {
   const { event } = observed;
-  const { words, refuses } = cluster;
+  const { words, refuses, forwards = [] } = cluster;
   const hasRestarted = event.input.kind === 'start' && event.node === before.unread.node;
   let proposals = hasRestarted ? { ...before, unread: { ...before.unread, node: null } } : before;
   const entryIn = (args: NoteArgs): string => `${numberKey(Number(args[words.index]))} ${String(args[words.tells])}`;
@@ -187,8 +185,10 @@ function followEntries(cluster: Cluster, work: AccountDraft, observed: Observed,
     const { key, args } = effect;
     if (key === words.proposes) {
       proposals = accept(work, event, proposals, entryIn(args));
+    } else if (isNote(effect, forwards) && event.input.kind === 'request') {
+      proposals = accept(work, event, proposals, forwardedKey(event));
     } else if (isNote(effect, refuses) && event.input.kind === 'request') {
-      proposals = refuse(work, observed, proposals, key === cluster.forwards && args['leader']);
+      proposals = refuse(work, observed, proposals);
     } else if (key === words.applies) {
       work.deliver(entryIn(args));
       const next = numberKey(Number(args[words.index]) + 1);
@@ -227,7 +227,7 @@ function servesStoreClients(protocol: string, { processes }: Scenario): boolean 
 
 /** An entry's latency runs from its proposal to its first application. */
 function logHeadline(cluster: Cluster): Headline<Memory> {
-  const { protocol, words, refuses, reconfigures = [], hasRisingTerms } = cluster;
+  const { protocol, words, refuses, forwards = [], reconfigures = [], hasRisingTerms } = cluster;
   return {
     unit: 'entries',
     // An entry exists only once a leader does.
@@ -242,6 +242,7 @@ function logHeadline(cluster: Cluster): Headline<Memory> {
       words.proposes,
       words.applies,
       ...refuses,
+      ...forwards,
       ...reconfigures,
     ],
     initial: {
