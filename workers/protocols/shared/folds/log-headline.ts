@@ -3,11 +3,11 @@ import { isNote, type NoteKey } from '../../../core/model/note.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
-import { objectIn } from '../../../core/model/recorded.ts';
 import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { REFUSED, type AccountDraft } from '../../../core/model/work/account.ts';
+import { isObject } from '../../../core/util/json.ts';
 import { emptyNumberMap, numberMapGet, numberMapSet, type NumberMap } from '../../../core/util/number-map.ts';
 import type { Election } from '../charts/leadership.ts';
 import { numberKey } from '../streams/message-id.ts';
@@ -148,7 +148,7 @@ function takeUnread(work: AccountDraft, { proposer, unread }: Proposals, entry: 
 /** The key of a write on its way from a follower to the leader, which both know by its data. It sorts after entries. */
 function forwardedKey({ input }: TapeEvent): string {
   const write = input.kind === 'request' ? input.request : 'message' in input ? input.message : null;
-  return `write:${JSON.stringify(objectIn(write)['data'])}`;
+  return `write:${JSON.stringify(isObject(write) && write['data'])}`;
 }
 
 /** Counts a write that a server appends or forwards, under the key `entry` from now on. */
