@@ -27,8 +27,8 @@ export function locateBacklog(part: Part, locator: Locator): readonly RequestSit
   // Ordinary work explains less than a fault at the broker if an instance is idle, now or often.
   const isIdle = (node: NodeId): boolean => locateWorkers(node).length === 0 || meanBusy(node, locator) < SATURATED;
   const hasRoom = held.every(isQueue) && wanted.some(isIdle);
-  const faults = atBroker.filter((place) => !isQueue(place));
-  return held.length === 0 || (hasRoom && faults.length > 0) ? atBroker : [...held, ...faults];
+  const cutOff = atBroker.filter(({ caller }) => wanted.some((node) => node === caller));
+  return held.length === 0 || (hasRoom && !atBroker.every(isQueue)) ? atBroker : [...held, ...cutOff];
 }
 
 type Group = NonNullable<ReturnType<typeof findConsumerGroup>>;
