@@ -863,7 +863,7 @@ test('a repair that recovers lost writes is told so, and no end of an outage is 
   expect(sentences.filter(({ key }) => key.startsWith('answer.outage.ends'))).toEqual([]);
 });
 
-test('a back-off names the dead part that is tried again, also if no packet goes there', async () => {
+test('a back-off names the dead part that is tried again', async () => {
   const system = `parts:
   users: { is: clients, rate: 5/s, calls: api }
   api: { is: service, retries: 2, calls: db }
