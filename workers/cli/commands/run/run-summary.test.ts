@@ -94,3 +94,19 @@ events: [{ at: 1s, ${first} }, { at: 12s, ${second} }]`;
   const { out } = await say(['run', temporaryFile('mail.yaml', system)]);
   expect(/^Cause: .*/m.exec(out)?.[0]).toContain(cause);
 });
+
+test.each([
+  ['crash', 'down', 'calls: lb', '', 'lb: { is: balancer, calls: api }'],
+  ['crash', 'down', 'calls: lb', '', 'lb: { is: balancer, like: haproxy, healthInterval: 100ms, calls: api }'],
+  ['crash', 'down', 'publishes: mq/jobs', 'consumes: mq/jobs', 'mq: { is: rabbitmq }'],
+  ['pause', 'paused', 'calls: lb', '', 'lb: { is: balancer, calls: api }'],
+])('after a %s of two of three instances, the cause counts both (%#)', async (fault, state, sends, takes, between) => {
+  const system = `parts:
+  users: { is: clients, rate: 9/s, ${sends} }
+  ${between}
+  api: { is: service, count: 3, workers: 1, work: 150ms, ${takes} }
+until: 30s
+events: [{ at: 2s, ${fault}: api-1 }, { at: 6s, ${fault}: api-2 }]`;
+  const { out } = await say(['run', temporaryFile('three.yaml', system)]);
+  expect(/^Cause: .*/m.exec(out)?.[0]).toContain(`2 instances of api are ${state}`);
+});

@@ -66,6 +66,8 @@ export type Bottleneck = {
   readonly instance?: string;
   /** Of an overloaded part: an instance that is stopped, or a cut link to one. */
   readonly missing?: { readonly name: string; readonly reason: 'down' | 'paused' | 'unreachable' };
+  /** How many instances are stopped like the named one, if there are several. */
+  readonly stopped?: number;
 };
 
 /** The calls from one component to another. `rate` is per second, with retries; `retries` and `failed` are counts. */

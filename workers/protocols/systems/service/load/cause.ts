@@ -152,6 +152,14 @@ function nameHoldUp(ranked: Ranked, parts: readonly Part[], { last, query }: Per
   };
 }
 
+/** Counts the instances that are stopped like the named one, since each of them explains only a share of the harm. */
+function withStopped(holdUp: Bottleneck, parts: readonly Part[], locator: Locator): Bottleneck {
+  const { reason } = holdUp.missing ?? holdUp;
+  const { nodes = [] } = parts.find(({ name }) => name === holdUp.name) ?? {};
+  const stopped = nodes.filter((node) => locator.stopped(node)?.reason === reason && !locator.isOnStandby(node)).length;
+  return stopped > 1 && (holdUp.instance ?? holdUp.missing) ? { ...holdUp, stopped } : holdUp;
+}
+
 /**
  * Puts the only fault of the period's worst outage before the queue that it has left, which may do more harm. A queue
  * that has not drained is a cause of its own.
@@ -192,7 +200,7 @@ export function listHoldUps(parts: readonly Part[], period: Period, locator: Loc
   ];
   return withOriginFirst(notable, period).map((ranked) => {
     const missing = findMissing(ranked.place, parts, period, locator);
-    return { ...nameHoldUp(ranked, parts, period, locator), ...(missing && { missing }) };
+    return withStopped({ ...nameHoldUp(ranked, parts, period, locator), ...(missing && { missing }) }, parts, locator);
   });
 }
 

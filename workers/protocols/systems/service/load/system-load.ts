@@ -17,7 +17,10 @@ import { Locator } from './locate.ts';
 import { hasWorkers, listParts, measureFlows, measurePart, measureRegions } from './parts.ts';
 
 export function describeBottleneck(role: 'cause' | 'limit', bottleneck: Bottleneck, period: SystemQuery['period']) {
-  const { name, instance, kind, reason, utilisation = 0, missing } = bottleneck;
+  const { name, instance, kind, reason, utilisation = 0, missing, stopped } = bottleneck;
+  if (stopped && role === 'cause') {
+    return { key: `service.cause.instances.${missing?.reason ?? reason}`, args: { part: name, stopped } };
+  }
   if (missing && role === 'cause') {
     return { key: `service.cause.missing.${missing.reason}`, args: { part: name, missing: missing.name } };
   }
