@@ -90,6 +90,19 @@ test('during a drag, the arrows of the card follow it, and the others stay', () 
   expect(holds(dragged, moved!.points.at(-1)!)).toBe(true);
 });
 
+test.each([
+  ['a b', 'a c', 'b a'],
+  ['a b', 'a c', 'b c', 'c b'],
+])('on a phone, the labels of arrows that run side by side do not cover each other (%#)', (...calls) => {
+  const graph = graphOf(
+    ['a', 'b', 'c'],
+    calls.map((pair) => pair.split(' ')),
+  );
+  const labels = routeArrows(placeCards(graph, {}, true), graph.calls, true).map(({ label }) => label);
+  const covers = (a: Point, b: Point) => a !== b && Math.abs(a.x - b.x) < 40 && Math.abs(a.y - b.y) < 20;
+  expect(labels.filter((a) => labels.some((b) => covers(a, b)))).toEqual([]);
+});
+
 test('parts stand in the order of the calls, also where these have a cycle', () => {
   const cards = placeCards(
     graphOf(

@@ -143,12 +143,12 @@ class Router {
   }
 }
 
-/** The middle one of the points that have the most room for a text, and that no other arrow passes. */
-function placeLabel(way: readonly Point[], isOwn: (point: Point) => boolean, cards: readonly Card[]): Point {
-  const own = way.filter(isOwn);
+/** The middle one of the points that have the most room for a text, between the cards and the other `labels`. */
+function placeLabel(way: readonly Point[], cards: readonly Card[], labels: readonly Point[] = []): Point {
+  const free = way.filter(({ x, y }) => labels.every((at) => Math.abs(at.x - x) >= 50 || Math.abs(at.y - y) >= 30));
   const withRoom = (width: number) =>
-    own.filter(({ x, y }) => !cards.some((card) => isNear({ x: x - width / 2, y, width, height: 0 }, card, GRID)));
-  const best = [...[100, 60, 20].map(withRoom), own, way].find((points) => points.length > 0)!;
+    free.filter(({ x, y }) => !cards.some((card) => isNear({ x: x - width / 2, y, width, height: 0 }, card, GRID)));
+  const best = [...[100, 60, 20].map(withRoom), free, way].find((points) => points.length > 0)!;
   return best[(best.length - 1) >> 1]!;
 }
 
@@ -164,11 +164,16 @@ export function routeArrows(cards: readonly Card[], calls: readonly Call[], down
   for (const [at, way] of ways.entries()) {
     for (const point of way) callers.set(`${point.x} ${point.y}`, [...callersAt(point), arrows[at]!.start]);
   }
+  const labels: Point[] = [];
+  for (const way of ways) {
+    const own = way.filter((point) => callersAt(point).length === 1);
+    labels.push(placeLabel(own.length > 0 ? own : way, cards, labels));
+  }
   return ways.map((way, index) => ({
     ...arrows[index]!,
     points: way.filter((_point, at) => way[at - 1]?.x !== way[at + 1]?.x && way[at - 1]?.y !== way[at + 1]?.y),
-    label: placeLabel(way, (point) => callersAt(point).length === 1, cards),
-    middle: placeLabel(way, () => true, cards),
+    label: labels[index]!,
+    middle: placeLabel(way, cards),
     isCrossed: way.some((point) => new Set(callersAt(point)).size > 1),
   }));
 }
