@@ -89,3 +89,14 @@ test('the packets of a crashed leader that wait at a paused server share one row
   const rows = page.getByRole('figure', { name: 'Sequence diagram' }).getByText(/^Append no-op, sent/);
   await expect(rows).toHaveText([/sent earlier ×\d+$/]);
 });
+
+test('a pause has a row, and the vote request that waits at the paused server does not seem new', async ({ page }) => {
+  await openScenario(page, 'raft-election', '1 s');
+  await node(page, 'S4').click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Pause node' }).click();
+  await settle(page);
+  await goTo(page, '1.13 s');
+  const diagram = page.getByRole('figure', { name: 'Sequence diagram' });
+  await expect(diagram.getByText('paused', { exact: true })).toBeVisible();
+  await expect(diagram.getByText(/^Vote request/).last()).toHaveText('Vote request, delayed');
+});

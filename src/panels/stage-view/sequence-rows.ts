@@ -67,6 +67,9 @@ function listStates({ opening, events }: EventChunk): Item[] {
     });
     const fault = effects.find((effect) => effect.kind === 'node');
     if (fault) return itemOf(fault.node, translate(fault.up ? 'stage-view.up' : 'stage-view.down'), 'byhand');
+    const pause = effects.find((effect) => effect.kind === 'paused');
+    if (pause)
+      return itemOf(pause.node, translate(pause.paused ? 'stage-view.paused' : 'stage-view.resumed'), 'byhand');
     if (node === null || process === null || !view) return [];
     const [label, before] = [describeState({ process, view }), latest.get(`${process} ${node}`)];
     if (label !== '') latest.set(`${process} ${node}`, label);
@@ -79,15 +82,17 @@ export function listItems(chunk: EventChunk, hidden?: readonly string[]): Item[]
   const packets = new Map(indexOf(chunk).flights.spans.map(({ packet }) => [packet.packet, packet]));
   const states = listStates(chunk);
   const faults = states.filter(({ look }) => look === 'byhand');
-  const messages = [...piece.arrows, ...piece.open].flatMap(({ packet, from, to, sent, ended, endedAt, lost }) => {
+  const messages = [...piece.arrows, ...piece.open].flatMap((arrow) => {
+    const { packet, from, to, sent, ended, endedAt, lost, held } = arrow;
     const carried = packets.get(packet);
     if (!carried || !isPacketShown(carried, hidden)) return [];
     const { message, process } = appearanceOf(carried.process)?.holds?.(carried.message) ?? carried;
     const { hue } = glyphOf(message, process);
     const name = messageLabel(message, process);
-    // Its row is below the sender's crash, where a dead node would seem to send.
+    // A row stands where its message ends, so an old message would seem new, and a dead node would seem to send.
     const outlivesSender = faults.some((fault) => fault.from === from && sent < fault.sent && fault.sent < ended);
-    const label = outlivesSender ? translate('stage-view.sent-earlier', { label: name }) : name;
+    const remark = outlivesSender ? 'sent-earlier' : held && 'delayed';
+    const label = remark ? translate(`stage-view.${remark}`, { label: name }) : name;
     const look = `k-${hue}`;
     return { packet, from, to, sent, ended, label, look, time: endedAt, isLost: lost !== null };
   });

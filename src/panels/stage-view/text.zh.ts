@@ -21,7 +21,10 @@ export const texts = {
   'stage-view.with': '改动后',
   'stage-view.sample': '抽样 {count} 个键',
   'stage-view.sent-earlier': '{label}，此前已发出',
+  'stage-view.delayed': '{label}，途中滞留',
   'stage-view.omitted': '略去 {count} 个',
   'stage-view.down': '宕机',
   'stage-view.up': '重启',
+  'stage-view.paused': '暂停',
+  'stage-view.resumed': '恢复',
 } as const;
