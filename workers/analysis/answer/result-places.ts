@@ -33,7 +33,8 @@ export function readResult(runs: TwoRuns) {
       roles: agreement && listRoles(changed.kernel),
       hasOverdue: overdue > 0,
     },
-    hasTraffic: recent.offered > 0,
+    // A period that reaches back before the change shows the figures and the cause of earlier actions.
+    hasTraffic: recent.offered > 0 && recent.period.from >= runs.from,
   };
 }
 

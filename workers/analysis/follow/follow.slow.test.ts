@@ -787,6 +787,15 @@ test('an answer that calls a write overdue is not shown before the write’s dea
   expect((await answer()).shownAt![0]!.time).toBeGreaterThan(7 * SECOND);
 });
 
+test('the last second of a result’s picture lies after its action, so it shows no earlier action’s cause', async () => {
+  const { act, answer } = await open('system-checkout');
+  await act(4000, { kind: 'crash', node: 'api-2' });
+  await act(6000, { kind: 'crash', node: 'cache' });
+  const { shownAt, until } = await answer();
+  expect(shownAt![0]!.time).toBeGreaterThanOrEqual(7 * SECOND);
+  expect(shownAt![0]!.time).toBeLessThan(until);
+});
+
 test('a crash that delays a message is one of its steps, although the message never comes near it', async () => {
   const { act, send } = await open('broker-work-queue');
   await send(1900, 'shop');
