@@ -12,6 +12,8 @@ const panels = () => import('./DrawerPanels.tsx');
 const empty = (): ReactNode => <div className="drawer" />;
 const DesktopDrawer = lazyComponent(panels, 'DesktopDrawer', empty);
 const PhonePanel = lazyComponent(panels, 'PhonePanel', empty);
+/** Loads the stage's tables on first use (key T). */
+export const StageTable = lazyComponent(() => import('./StageTables.tsx'), 'StageTables');
 
 /**
  * The drawer below the caption: events, packets, branches, checks, metrics. On a phone it is always open, with the
