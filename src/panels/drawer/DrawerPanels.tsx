@@ -4,7 +4,6 @@ import { runtimeKey } from '../../base/i18n/keys.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
-import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { Tabs, type Tab } from '../../base/ui/Tabs.tsx';
 import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
@@ -13,20 +12,23 @@ import { classes } from '../../stage/scene/classes.ts';
 import type { ChartFilter } from '../charts/chart-filter.ts';
 import { Charts } from '../charts/Charts.page.ts';
 import { InspectorBody } from '../inspector/Inspector.tsx';
+import { RunLabel } from '../settings/RunLabel.tsx';
 import { firstPage, type DrawerPageEntry } from '../shared/drawer-pages.ts';
 import { ResizeHandle } from './ResizeHandle.tsx';
 import { useDrawer } from './useDrawer.ts';
 import { Views } from './Views.tsx';
 import './drawer.css';
 
-const RunName = lazyComponent(() => import('../charts/RunName.tsx'), 'RunName');
-
 type Props = { readonly session: Session };
 
 /** With two runs side by side: the name of the run that the page shows. */
 function ShownRunName({ session, page }: Props & { readonly page: DrawerPageEntry }): ReactNode {
   const isOfOne = useRuns(session).length > 1 && !page.showsBothRuns;
-  return isOfOne ? <RunName session={session} /> : null;
+  return isOfOne ? (
+    <p className="runname">
+      <RunLabel session={session} />
+    </p>
+  ) : null;
 }
 
 function Body({
