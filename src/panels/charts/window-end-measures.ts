@@ -3,7 +3,7 @@ import type { Measures } from '../../../workers/service/contract.ts';
 import type { LargePart } from '../../../workers/core/model/presentation/chart.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Session } from '../../run/state/types.ts';
-import { measuresAt, useMeasuresIn, type MeasuresStore } from '../../run/state/measures.ts';
+import { MeasuresStore, useMeasuresIn } from '../../run/state/measures.ts';
 import { timeWindowAt, type WindowLength } from './time-window.ts';
 import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 import { getOrInsert } from '../../../workers/core/util/map.ts';
@@ -38,7 +38,7 @@ export function holdsUntil({ event, time }: Pick<Measures, 'event' | 'time'>, ch
 export function windowEndMeasures(lengthOf: WindowLength, part: LargePart): (session: Session) => Measures | null {
   const stores = new WeakMap<Session, MeasuresStore>();
   return function useAhead(session) {
-    const store = getOrInsert(stores, session, () => measuresAt(session, 'ahead', () => lastEvent(session, lengthOf)));
-    return useMeasuresIn(store, part);
+    const create = () => new MeasuresStore(session, 'ahead', () => lastEvent(session, lengthOf));
+    return useMeasuresIn(getOrInsert(stores, session, create), part);
   };
 }

@@ -56,6 +56,7 @@ type MeasuresRequest = {
   readonly parts: readonly LargePart[];
 };
 
+/** The run's metrics at the event that `eventNow` returns, which is evaluated whenever the playhead moves. */
 export class MeasuresStore {
   private readonly session: Measurable;
   private readonly where: MeasuredAt;
@@ -154,18 +155,12 @@ function covers(asked: MeasuresRequest, { run, branch, event, time, outages, par
   return isSame && asked.outages === outages && parts.every((part) => asked.parts.includes(part));
 }
 
-/**
- * A store of the run's metrics at the event that `eventNow` returns, which is evaluated whenever the playhead moves.
- */
-export function measuresAt(session: Measurable, where: MeasuredAt, eventNow: () => number): MeasuresStore {
-  return new MeasuresStore(session, where, eventNow);
-}
-
 const stores = new WeakMap<Measurable, MeasuresStore>();
 
 /** The store of the run's measurements at its playhead. All subscribers share one request. */
 export function measuresOf(session: Measurable): MeasuresStore {
-  return getOrInsert(stores, session, () => measuresAt(session, 'playhead', () => session.player.playhead.event));
+  const eventNow = (): number => session.player.playhead.event;
+  return getOrInsert(stores, session, () => new MeasuresStore(session, 'playhead', eventNow));
 }
 
 /** A hook that returns the run's metrics at the playhead; null until they have arrived. */
