@@ -32,19 +32,15 @@ export class Tasks {
    */
   stoppable(task: Task): Track {
     const stops = this.#stops.get(task);
-    return (work, progress) => this.#track(task, work, progress, () => this.#stops.get(task) !== stops);
+    return (work, progress) => this.reported(task, work, progress, () => this.#stops.get(task) !== stops);
   }
 
-  /** Wraps a generator so that it reports its progress, but cannot be ended by `stop`. */
-  reported<Result>(task: Task, work: Pausable<Result>, progress: () => Progress): Pausable<Result | null> {
-    return this.#track(task, work, progress, () => false);
-  }
-
-  *#track<Result>(
+  /** Wraps a generator so that it reports its progress. Without `isStopped`, it cannot be ended by `stop`. */
+  *reported<Result>(
     task: Task,
     work: Pausable<Result>,
     progress: () => Progress,
-    isStopped: () => boolean,
+    isStopped = (): boolean => false,
   ): Pausable<Result | null> {
     try {
       for (;;) {
