@@ -230,12 +230,12 @@ export const SOME = 14;
 
 function sizeOf({ outline, kind, spec }: NodeMark, detail: Detail, crowd: number): MarkSize {
   const round = outline !== 'tag';
-  const circle = (disc: number, ring: number, inside: boolean): MarkSize => ({
+  const circle = (disc: number, ring: number): MarkSize => ({
     halfWidth: disc + ring,
     halfHeight: disc + ring,
     round: true,
     disc,
-    inside,
+    inside: true,
   });
   const small = (half: number): MarkSize => ({ halfWidth: half, halfHeight: half, round, disc: half, inside: false });
   switch (detail) {
@@ -249,16 +249,15 @@ function sizeOf({ outline, kind, spec }: NodeMark, detail: Detail, crowd: number
           inside: true,
         };
       }
-      if (outline === 'disc') return circle(crowd <= FEW ? 32 : crowd <= SOME ? 26 : 20, RING, true);
+      if (outline === 'disc') return circle(crowd <= FEW ? 32 : crowd <= SOME ? 26 : 20, RING);
       // A diamond has less room for its label than a circle.
       return circle(
         Math.min(32, Math.max(17, textWidth(spec.label, 11, true) / 2 + (outline === 'diamond' ? 10 : 3))),
         0,
-        true,
       );
     case 'compact':
-      if (outline === 'disc' && crowd <= SOME) return circle(crowd <= FEW ? 22 : 16, RING_COMPACT, true);
-      return kind.end && crowd <= SOME ? circle(14, 0, true) : small(8);
+      if (outline === 'disc' && crowd <= SOME) return circle(crowd <= FEW ? 22 : 16, RING_COMPACT);
+      return kind.end && crowd <= SOME ? circle(14, 0) : small(8);
     case 'small':
       return small(6.5);
     case 'dot':

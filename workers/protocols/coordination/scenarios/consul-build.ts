@@ -14,7 +14,6 @@ type Draft = ProtocolDraft<typeof consulSettings> & {
   readonly readers: readonly NodeId[];
   readonly instances: readonly NodeId[];
   readonly gossip?: JsonObject;
-  readonly raft?: JsonObject;
 };
 
 export const threeServers = ['S1', 'S2', 'S3'] as const;
@@ -35,7 +34,6 @@ export function registryScenario({
   instances,
   config = {},
   gossip = {},
-  raft = {},
   parameters,
   workload = [],
   ...rest
@@ -47,7 +45,7 @@ export function registryScenario({
       topology: meshed(nodes, network),
       processes: [
         onAllNodes('gossip', { above: 'consul', ...gossip }),
-        raftOn(servers, { ...timing, stateMachine: 'consul', ...raft }),
+        raftOn(servers, { ...timing, stateMachine: 'consul' }),
         onAllNodes('consul', { servers, readers, ...config }),
       ],
       parameters: parametersFor('consul', parameters),

@@ -1,6 +1,5 @@
 import type { Scenario } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import type { LinkDirection } from '../../../../core/model/topology.ts';
 import { onAllNodes, parametersFor, type ProtocolDraft } from '../../../shared/scenarios/builder.ts';
 import { figure } from '../../../shared/scenarios/question.ts';
 import { link, placed } from '../../../shared/scenarios/topology.ts';
@@ -8,14 +7,13 @@ import type { httpSettings } from '../../http/settings.ts';
 import { messageScenario } from '../build.ts';
 
 type Draft = ProtocolDraft<typeof httpSettings> & {
-  readonly direction?: Partial<LinkDirection>;
   /** A second server. */
   readonly spare?: string;
 };
 
 /** A browser C that loads a page from a server S. */
-export function webScenario({ direction, spare, config, parameters, ...rest }: Draft): Scenario {
-  const way = { latency: 25 * MILLISECOND, bandwidth: 10_000_000, ...direction };
+export function webScenario({ spare, config, parameters, ...rest }: Draft): Scenario {
+  const way = { latency: 25 * MILLISECOND, bandwidth: 10_000_000 };
   const others = spare === undefined ? [] : [[spare, -1, 0] as const];
   return messageScenario({
     topology: {
