@@ -4,7 +4,7 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import { trafficOf } from '../../core/kernel/network.ts';
 import type { LinkRecord, NodeRecord, ProcessRecord } from '../../core/kernel/world.ts';
 import type { SingleFault } from '../../core/model/fault.ts';
-import { objectIn } from '../../core/model/recorded.ts';
+import { objectIn } from '../../core/util/json.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { otherEnd, type NodeSpec } from '../../core/model/topology.ts';
 import { isSameSequence } from '../../core/util/counts.ts';

@@ -1,6 +1,6 @@
 /** Predicts which limit of a fitted model saturates first, by Little's law: in use = requests a second × time held. */
-import type { JsonObject } from '../util/json.ts';
-import { listPoolSizes, listRecorded, objectIn, splitSettingName, type PoolSize } from './recorded.ts';
+import { objectIn, type JsonObject } from '../util/json.ts';
+import { listPoolSizes, listRecorded, splitSettingName, type PoolSize } from './recorded.ts';
 import { parseDuration, SECOND } from './time.ts';
 
 export type Prediction = {

@@ -2,7 +2,7 @@
  * Reads and edits the `recorded` section of a scenario document. For a model that was fitted to real traffic, that
  * section lists the measurements and the unknown limits.
  */
-import { isObject, textIn, type Json, type JsonObject } from '../util/json.ts';
+import { isObject, objectIn, textIn, type Json, type JsonObject } from '../util/json.ts';
 import { UNLIMITED } from './setting.ts';
 import { parseDuration, type Nanoseconds } from './time.ts';
 
@@ -28,8 +28,6 @@ export type PoolSize = {
   /** Whether a worker is blocked while it calls other services; null for other limits, and where it makes no calls. */
   readonly isBlocking: boolean | null;
 };
-
-export const objectIn = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
 
 /** Reads one of the lists in the scenario document's `recorded` section. */
 export function listRecorded(document: JsonObject, key: 'endpoints' | 'workers' | 'unanswered'): readonly JsonObject[] {

@@ -21,6 +21,7 @@ export function isObject(value: Json | undefined): value is JsonObject {
 }
 
 export const listIn = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
+export const objectIn = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
 export const textIn = (value: Json | undefined): string => (typeof value === 'string' ? value : '');
 
 /** Quicker than `isSameJson`, but the order of keys counts. */

@@ -1,6 +1,5 @@
 /** The topology of a lab of containerlab (`*.clab.yml`). */
-import { isObject, type Json } from '../../core/util/json.ts';
-import { objectOf } from '../scenarios/short/reader.ts';
+import { isObject, objectIn, type Json } from '../../core/util/json.ts';
 import { parseYaml } from '../scenarios/short/yaml.ts';
 import { fileError } from '../text/file-error.ts';
 import { shown } from '../text/input-error.ts';
@@ -25,7 +24,7 @@ function nodeOf(end: Json | undefined): string | undefined {
 }
 
 function linksOf(written: Json, path: string): FoundLink[] {
-  const link = objectOf(written);
+  const link = objectIn(written);
   const { endpoints, endpoint, type } = link;
   // A dummy interface leads nowhere.
   if (type === 'dummy') return [];
@@ -43,12 +42,12 @@ export function readContainerlab(text: string, fallbackName: string): Graph {
   const links = file
     .list('topology', 'links')
     .flatMap(({ value }, at) => (value ? linksOf(value, `topology.links[${at}]`) : []));
-  const ids = new Set([...Object.keys(objectOf(listed.value)), ...OUTSIDE]);
+  const ids = new Set([...Object.keys(objectIn(listed.value)), ...OUTSIDE]);
   const nodes = [...ids].map((id): FoundNode => ({
     id,
     attributes: new Map(),
     place: { path: `topology.nodes.${id}` },
-    frame: !Object.hasOwn(objectOf(listed.value), id),
+    frame: !Object.hasOwn(objectIn(listed.value), id),
   }));
   const graph = graphOf({ name: file.at('name').text() ?? fallbackName, nodes, links, downwards: true });
   const ofNodes = listed.children.flatMap((node) => node.listUnread(HARMLESS, node.name));

@@ -1,6 +1,6 @@
 /** RabbitMQ's `definitions.json`, with a producer for its exchanges and a consumer for its queues. */
-import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
-import { fieldsOf, listOf, nameOf, textOf, vhostOf } from '../../protocols/brokers/rabbitmq/definitions/file.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../core/util/json.ts';
+import { listOf, nameOf, textOf, vhostOf } from '../../protocols/brokers/rabbitmq/definitions/file.ts';
 import { isOperatorPolicy } from '../../protocols/brokers/rabbitmq/definitions/policies.ts';
 import { fileError } from '../text/file-error.ts';
 import { parseJson } from '../text/json-text.ts';
@@ -91,7 +91,7 @@ function routeOf(binding: JsonObject, { exchanges }: Definitions): Route {
   const type = exchanges.find((entry) => nameOf(entry) === exchange)?.['type'] ?? exchange.replace('amq.', '');
   const pattern = textOf(binding['routing_key']) ?? '';
   const words = pattern.split('.').map((word) => (type === 'topic' && (word === '*' || word === '#') ? 'any' : word));
-  const headers = Object.entries(fieldsOf(binding['arguments'])).filter(
+  const headers = Object.entries(objectIn(binding['arguments'])).filter(
     ([name]) => type === 'headers' && !name.startsWith('x-'),
   );
   return { exchange, key: words.join('.'), headers: Object.fromEntries(headers) };
@@ -100,8 +100,8 @@ function routeOf(binding: JsonObject, { exchanges }: Definitions): Route {
 /** Programs publish to neither internal nor dead-letter exchanges. An unbound queue is reached by its name. */
 function routesOf(own: Definitions): readonly Route[] {
   const deadExchanges = [
-    ...own.queues.map((queue) => fieldsOf(queue['arguments'])['x-dead-letter-exchange']),
-    ...own.policies.map((policy) => fieldsOf(policy['definition'])['dead-letter-exchange']),
+    ...own.queues.map((queue) => objectIn(queue['arguments'])['x-dead-letter-exchange']),
+    ...own.policies.map((policy) => objectIn(policy['definition'])['dead-letter-exchange']),
   ];
   const internal = own.exchanges.filter((exchange) => exchange['internal'] === true).map(nameOf);
   const bound = own.bindings
@@ -127,11 +127,11 @@ function inVhost(all: Definitions, vhost: string): Definitions {
 
 /** A queue whose messages expire into another exchange only delays them: nobody consumes it. */
 const isDelayQueue = (queue: JsonObject): boolean =>
-  ['x-message-ttl', 'x-dead-letter-exchange'].every((key) => key in fieldsOf(queue['arguments'])) &&
+  ['x-message-ttl', 'x-dead-letter-exchange'].every((key) => key in objectIn(queue['arguments'])) &&
   /retry|delay|wait/i.test(nameOf(queue));
 
 export function importRabbitmq(text: string): Imported {
-  const file = fieldsOf(parseJson(text));
+  const file = objectIn(parseJson(text));
   const leftOut: Omission[] = [];
   const definitions = keptOf(file, leftOut);
   const vhost = commonest(definitions.queues.map(vhostOf));

@@ -1,6 +1,6 @@
 /** The configuration file of a real system as a scenario in the short form. */
 import type { Registry } from '../../core/model/protocol.ts';
-import { objectIn } from '../../core/model/recorded.ts';
+import { objectIn } from '../../core/util/json.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { expandShort } from '../scenarios/short/expand.ts';
 import { listNames, shortened, type Imported } from './imported.ts';

@@ -19,8 +19,8 @@ import { otherEnd, type LinkSpec, type NodeId, type NodeSpec } from '../../core/
 import { compose } from '../../protocols/systems/parts/compose.ts';
 import { unlessInvalid, InputError, shown } from '../text/input-error.ts';
 import { expandShort } from './short/expand.ts';
-import { isList, objectOf, omitted, partObjectOf } from './short/reader.ts';
-import type { Json } from '../../core/util/json.ts';
+import { isList, omitted, partObjectOf } from './short/reader.ts';
+import { objectIn, type Json } from '../../core/util/json.ts';
 import { partOfInstance } from './short/part-nodes.ts';
 import { aimAt, listMembers, listStaying } from './target-members.ts';
 import { findUnrepaired, renameNode, retargetAction } from './targets.ts';
@@ -64,8 +64,8 @@ function grownDesign({ scenario, registry }: Moment, known: Scenario): Scenario 
     key === 'weights' && isList(value) ? [] : value,
   );
   const { events, ...document } = omitted(JSON.parse(unweighted), ['suggestion', 'opening', 'expect']);
-  const parts = { ...objectOf(document['parts']) };
-  const regions = { ...objectOf(document['regions']) };
+  const parts = { ...objectIn(document['parts']) };
+  const regions = { ...objectIn(document['regions']) };
   for (const { id } of known.topology.nodes.slice(scenario.topology.nodes.length)) {
     const name = partOfInstance(id, known);
     const own = scenario.topology.nodes.filter((node) => partOfInstance(node.id, scenario) === name);
@@ -78,7 +78,7 @@ function grownDesign({ scenario, registry }: Moment, known: Scenario): Scenario 
     if (sibling !== name && listed.includes(sibling)) regions[region] = [...listed, id];
   }
   // An event in the full form names single nodes, whose ids may be others here.
-  const portableEvents = [events ?? []].flat().map((event) => ('do' in objectOf(event) ? { at: '0s', do: [] } : event));
+  const portableEvents = [events ?? []].flat().map((event) => ('do' in objectIn(event) ? { at: '0s', do: [] } : event));
   return expandShort({ ...document, parts, ...(document['regions'] && { regions }), events: portableEvents }, registry)
     .scenario;
 }

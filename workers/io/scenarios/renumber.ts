@@ -1,10 +1,10 @@
 /** Instances are numbered without gaps. So when one is removed, the later ones move up, with all that names them. */
 import type { Renumbered } from '../../core/model/retarget.ts';
 import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
-import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
 import type { ShortForm } from '../../core/contract/types.ts';
-import { mapValues, objectOf } from './short/reader.ts';
+import { mapValues } from './short/reader.ts';
 
 type Instance = ShortForm['instances'][number];
 
@@ -79,7 +79,7 @@ export function renumberDocument({ document, instances }: ShortForm, ids: Renumb
   const instancesOf = (name: string) => instances.filter(({ part }) => part === name);
   return {
     ...(withNewIds({ ...document, parts: {} }, '', ids, nodes) as JsonObject),
-    parts: mapValues(objectOf(parts), (part, name) => keepRegions(part, instancesOf(name), ids)),
+    parts: mapValues(objectIn(parts), (part, name) => keepRegions(part, instancesOf(name), ids)),
     ...(isObject(regions) && { regions: mapValues(regions, (members) => withNewIds(members, '', ids, nodes) ?? []) }),
   };
 }

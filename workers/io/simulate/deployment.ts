@@ -2,8 +2,7 @@
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { expandShort } from '../scenarios/short/expand.ts';
-import { objectIn } from '../../core/model/recorded.ts';
-import type { JsonObject } from '../../core/util/json.ts';
+import { objectIn, type JsonObject } from '../../core/util/json.ts';
 import { fileError } from '../text/file-error.ts';
 
 /** `CartService`, `cart-service` and `cart` are one name. */

@@ -1,6 +1,6 @@
 /** The spans of OTLP's JSON, of Jaeger's and of Zipkin's (version 2), in one form. */
 import { MICROSECOND, type Nanoseconds } from '../../core/model/time.ts';
-import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../core/util/json.ts';
 import { fileError } from '../text/file-error.ts';
 import { contentsOf, type TraceFormat } from './detect.ts';
 import { maskCommand, maskStatement, maskUrls } from '../text/secrets.ts';
@@ -36,7 +36,6 @@ export type Span = {
   readonly follows?: boolean;
 };
 
-const objectOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
 const objectsOf = (value: Json | undefined): readonly JsonObject[] =>
   Array.isArray(value) ? value.filter(isObject) : [];
 const textOf = (value: Json | undefined): string => (typeof value === 'object' ? '' : String(value ?? ''));
@@ -87,7 +86,7 @@ function readSampling(traceState = '', tags?: Span['tags']): number | undefined 
 
 function otlpSpans(content: JsonObject): readonly Span[] {
   return objectsOf(field(content, 'resourceSpans') ?? content['batches']).flatMap((batch) => {
-    const resource = tagsOf(objectOf(batch['resource'])['attributes']);
+    const resource = tagsOf(objectIn(batch['resource'])['attributes']);
     const scopes = objectsOf(field(batch, 'scopeSpans') ?? field(batch, 'instrumentationLibrarySpans'));
     const ofService = describeService(resource);
     return scopes.flatMap(({ scope, spans }) =>
@@ -100,13 +99,13 @@ function otlpSpans(content: JsonObject): readonly Span[] {
           parent: idOf(field(span, 'parentSpanId')),
           service: resource.get('service.name') ?? '',
           ...ofService,
-          library: textOf(objectOf(scope)['name']),
+          library: textOf(objectIn(scope)['name']),
           sampled: readSampling(textOf(field(span, 'traceState'))),
           name: textOf(span['name']),
           kind: kindOf(span['kind']),
           start,
           duration: end - start,
-          failed: Number.isNaN(end) || /^2$|error/i.test(textOf(objectOf(span['status'])['code'])),
+          failed: Number.isNaN(end) || /^2$|error/i.test(textOf(objectIn(span['status'])['code'])),
           tags: tagsOf(span['attributes']),
         };
       }),
@@ -119,7 +118,7 @@ function jaegerSpans({ spans, processes }: JsonObject): readonly Span[] {
     const tags = tagsOf(span['tags']);
     const references = objectsOf(span['references']);
     const parent = references.find(({ refType }) => refType === 'CHILD_OF') ?? references[0];
-    const process = objectOf(span['process'] ?? objectOf(processes)[textOf(span['processID'])]);
+    const process = objectIn(span['process'] ?? objectIn(processes)[textOf(span['processID'])]);
     return {
       trace: idOf(span['traceID']),
       id: idOf(span['spanID']),
@@ -140,8 +139,8 @@ function jaegerSpans({ spans, processes }: JsonObject): readonly Span[] {
 
 function zipkinSpans(span: JsonObject): readonly Span[] {
   if ('binaryAnnotations' in span) throw fileError('spans.zipkin-1');
-  const tags = new Map(Object.entries(objectOf(span['tags'])).map(([key, value]) => [key, textOf(value)]));
-  const { serviceName, ipv4, ipv6 } = objectOf(span['remoteEndpoint']);
+  const tags = new Map(Object.entries(objectIn(span['tags'])).map(([key, value]) => [key, textOf(value)]));
+  const { serviceName, ipv4, ipv6 } = objectIn(span['remoteEndpoint']);
   if (serviceName) tags.set('peer.service', textOf(serviceName));
   if (ipv4 ?? ipv6) tags.set('network.peer.address', textOf(ipv4 ?? ipv6));
   const ofService = describeService(tags);
@@ -150,9 +149,9 @@ function zipkinSpans(span: JsonObject): readonly Span[] {
       trace: idOf(span['traceId']).slice(-16),
       id: idOf(span['id']),
       parent: idOf(span['parentId']),
-      service: textOf(objectOf(span['localEndpoint'])['serviceName']),
+      service: textOf(objectIn(span['localEndpoint'])['serviceName']),
       ...ofService,
-      instance: ofService.instance || textOf(objectOf(span['localEndpoint'])['ipv4']),
+      instance: ofService.instance || textOf(objectIn(span['localEndpoint'])['ipv4']),
       name: textOf(span['name']),
       kind: kindOf(span['kind']),
       start: timeOf(span['timestamp']) * MICROSECOND,

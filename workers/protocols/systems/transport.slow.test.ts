@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Intervention } from '../../core/model/intervention.ts';
-import { objectIn } from '../../core/model/recorded.ts';
+import { objectIn } from '../../core/util/json.ts';
 import { UNLIMITED } from '../../core/model/setting.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import { serviceWarnings } from './service/warnings.ts';

@@ -2,11 +2,10 @@
 import type { Limit, Measurement, SweepAxis, SweepMethod, SweepRun } from '../../../core/contract/sweep.ts';
 import { predict } from '../../../core/model/prediction.ts';
 import { SATURATED } from '../../../core/model/presentation/system.ts';
-import { objectIn } from '../../../core/model/recorded.ts';
 import type { Parameter, Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { quantityOf, writeQuantity } from '../../../core/model/units.ts';
-import type { JsonObject } from '../../../core/util/json.ts';
+import { objectIn, type JsonObject } from '../../../core/util/json.ts';
 import { BAND_CURVES, findSteadyLoad, isUnlimited, listBandSettings, type BandCurve } from './prediction.ts';
 import { LOAD_MAX, solveForLoad } from './solve.ts';
 

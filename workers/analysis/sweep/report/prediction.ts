@@ -1,8 +1,8 @@
 /** Extra settings of a limit search: a steady load, and the workers of a model that was fitted to a recording. */
 import { predict } from '../../../core/model/prediction.ts';
-import { listEndpoints, listPoolSizes, objectIn, splitSettingName } from '../../../core/model/recorded.ts';
+import { listEndpoints, listPoolSizes, splitSettingName } from '../../../core/model/recorded.ts';
 import { parseDuration, SECOND } from '../../../core/model/time.ts';
-import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { objectIn, type Json, type JsonObject } from '../../../core/util/json.ts';
 
 /** Replaces the recording's length, and gives caches and brokers time to settle. */
 const LENGTH = 20 * SECOND;

@@ -1,7 +1,6 @@
 /** A configuration file has no times of work, so the capacity of an imported system is at first that of the defaults. */
-import { objectIn } from '../../../core/model/recorded.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import type { JsonObject } from '../../../core/util/json.ts';
+import { objectIn, type JsonObject } from '../../../core/util/json.ts';
 
 const doesWork = ({ is }: JsonObject): boolean => is === 'service' || is === 'cache' || is === 'database';
 

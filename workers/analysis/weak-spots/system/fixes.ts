@@ -9,7 +9,7 @@ import type {
   WeakSpotMethod,
   WeakSpotPlan,
 } from '../../../core/contract/weak-spots.ts';
-import { objectIn } from '../../../core/model/recorded.ts';
+import { objectIn } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { getOrInsert } from '../../../core/util/map.ts';
@@ -203,7 +203,7 @@ function describeEdit(before: Scenario, after: Scenario) {
   const linesOf = (text: string): string => `${normalised(text).trimEnd()}\n`;
   const options = { context: 0, ignoreWhitespace: true };
   const { hunks } = structuredPatch('', '', linesOf(writeShort(before.source!)), linesOf(design), '', '', options);
-  const diff = hunks.flatMap(({ oldStart, lines }) => [`@@ line ${oldStart}`, ...lines]);
+  const diff = hunks.flatMap(({ oldStart, lines }) => [` line ${oldStart}`, ...lines]);
   return { design, diff };
 }
 

@@ -2,7 +2,7 @@
 import type { Failure } from '../../../core/contract/weak-spots.ts';
 import type { Kernel } from '../../../core/kernel/kernel.ts';
 import { BUSY, SATURATED } from '../../../core/model/presentation/system.ts';
-import { objectIn } from '../../../core/model/recorded.ts';
+import { objectIn } from '../../../core/util/json.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId, NodeSpec } from '../../../core/model/topology.ts';
 import { tableKeys, tableValues } from '../../../core/util/table.ts';

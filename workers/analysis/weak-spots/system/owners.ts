@@ -1,6 +1,6 @@
 /** The parts to which nodes and links belong, and the failures that a scenario accepts. */
 import type { Failure } from '../../../core/contract/weak-spots.ts';
-import { objectIn } from '../../../core/model/recorded.ts';
+import { objectIn } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { readAccepted } from '../../../io/scenarios/short/accept.ts';

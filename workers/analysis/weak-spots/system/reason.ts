@@ -2,7 +2,7 @@
 import type { Finding } from '../../../core/contract/effect.ts';
 import type { Failure, Spot } from '../../../core/contract/weak-spots.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
-import { objectIn } from '../../../core/model/recorded.ts';
+import { objectIn } from '../../../core/util/json.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { isGrowing } from '../../../core/model/work/queue.ts';

@@ -1,9 +1,8 @@
 /** The changes that are tried against a weak spot. One that changes what the system does says so in its note. */
 import type { Spot } from '../../../core/contract/weak-spots.ts';
 import { BUSY, SATURATED } from '../../../core/model/presentation/system.ts';
-import { objectIn } from '../../../core/model/recorded.ts';
 import { MILLISECOND, SECOND, writeDuration, type Nanoseconds } from '../../../core/model/time.ts';
-import type { JsonObject } from '../../../core/util/json.ts';
+import { objectIn, type JsonObject } from '../../../core/util/json.ts';
 import { isBroker } from '../../../protocols/systems/parts/brokers.ts';
 import { listCalls, listServing } from '../../../protocols/systems/parts/calls.ts';
 import {

@@ -1,9 +1,9 @@
 /** What a user does with the trace: fit a model, tell it the sizes of the pools, and run it at other loads. */
 import { measure } from '../../../analysis/sweep/measure.ts';
 import { predict as predictLimit } from '../../../core/model/prediction.ts';
-import { objectIn, withPoolSize } from '../../../core/model/recorded.ts';
+import { withPoolSize } from '../../../core/model/recorded.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import type { JsonObject } from '../../../core/util/json.ts';
+import { objectIn, type JsonObject } from '../../../core/util/json.ts';
 import { expandShort } from '../../../io/scenarios/short/expand.ts';
 import { simulated } from '../../../io/simulate/simulate.ts';
 import { readTraces } from '../../../io/traces/read.ts';

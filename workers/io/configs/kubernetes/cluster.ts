@@ -1,6 +1,5 @@
 /** The resources of Kubernetes manifests, and how they refer to each other. A Secret is never read. */
-import type { Json } from '../../../core/util/json.ts';
-import { objectOf } from '../../scenarios/short/reader.ts';
+import { objectIn, type Json } from '../../../core/util/json.ts';
 import { splitIntoVariables, type Variable } from '../addresses.ts';
 import type { Field } from '../field.ts';
 
@@ -22,7 +21,7 @@ export function findContainer(workload: Resource): Field {
 /** Without a selector, a Service leads to the workload of its name. */
 function isSelected(workload: Resource, { name, namespace, body }: Resource): boolean {
   const [selector, labels] = [body.at('spec', 'selector').children, findPod(workload).at('metadata', 'labels')];
-  const matches = selector.every((label) => objectOf(labels.value)[label.name] === label.value);
+  const matches = selector.every((label) => objectIn(labels.value)[label.name] === label.value);
   return isIn(workload, namespace) && (selector.length === 0 ? workload.name === name : matches);
 }
 

@@ -1,7 +1,7 @@
 import { withoutTarget, type AddressedIntervention } from '../../../core/model/intervention.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
-import type { Json } from '../../../core/util/json.ts';
-import { objectOf, omitted } from './reader.ts';
+import { objectIn, type Json } from '../../../core/util/json.ts';
+import { omitted } from './reader.ts';
 import { actionOf, eventsOf } from './shorten.ts';
 import { writeOnOneLine } from './write.ts';
 
@@ -16,8 +16,8 @@ export function writeEventsLine(
     omitted(actionOf(action, registry), action.kind === 'cut' && action.position === 0.5 ? ['position'] : []),
   );
   const named = (event: Json): Json => {
-    const { at = 0, set } = objectOf(event);
-    return updated && 'revision' in objectOf(set) ? { at, 'rolling-update': updated } : event;
+    const { at = 0, set } = objectIn(event);
+    return updated && 'revision' in objectIn(set) ? { at, 'rolling-update': updated } : event;
   };
   return `events: ${writeOnOneLine([events].flat().map(named))}`;
 }

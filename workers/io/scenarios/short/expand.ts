@@ -8,7 +8,7 @@ import type { ProtocolWarning, Registry } from '../../../core/model/protocol.ts'
 import { SCENARIO_VERSION, type Scenario } from '../../../core/model/scenario.ts';
 import type { Settings } from '../../../core/model/setting.ts';
 import { SECOND, writeDuration } from '../../../core/model/time.ts';
-import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { transports } from '../../../protocols/systems/parts/compose.ts';
 import { numberOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { json, validated } from '../../text/validate.ts';
@@ -20,7 +20,7 @@ import { linksObject, pairObject, readLinks } from './links.ts';
 import { completedTest, withDefaultsOfTest } from './maelstrom.ts';
 import { networkWarnings } from './network-warnings.ts';
 import { Names, readNodes, readRegions } from './nodes.ts';
-import { isList, itemsOf, objectOf, omitted, picked, Reader, ShortFormError, type Path } from './reader.ts';
+import { isList, itemsOf, omitted, picked, Reader, ShortFormError, type Path } from './reader.ts';
 import { entriesOfRun, readRun, runnablesOf, type Running } from './run.ts';
 import { recordedKey, recordedWarnings } from './recorded.ts';
 import { readSuggestion } from './suggestion.ts';
@@ -210,7 +210,7 @@ export function importWarnings({ imported }: JsonObject) {
   const listed = (key: string) => [imported[key]].flat().filter((name) => typeof name === 'string');
   const names = listed('leftOut');
   const limits = itemsOf(imported['limits'], []).flatMap(([limit]) => {
-    const { name, maximum } = objectOf(limit);
+    const { name, maximum } = objectIn(limit);
     return typeof name === 'string' && typeof maximum === 'number' ? { name, maximum } : [];
   });
   return [
@@ -306,8 +306,8 @@ function aboutParts(system: System | undefined, names: Names): Omit<Expanded, 's
 /** Such a document has no default workload, which would run before its own requests. */
 function hasOwnRequests({ workload, events }: JsonObject): boolean {
   const isRequest = (event: JsonObject): boolean =>
-    'request' in event || itemsOf(event['do'], []).some(([action]) => objectOf(action)['kind'] === 'request');
-  return workload !== undefined || itemsOf(events, []).some(([event]) => isRequest(objectOf(event)));
+    'request' in event || itemsOf(event['do'], []).some(([action]) => objectIn(action)['kind'] === 'request');
+  return workload !== undefined || itemsOf(events, []).some(([event]) => isRequest(objectIn(event)));
 }
 
 /** A document with `code` runs that algorithm, in the scenario that the algorithm declares unless the document says otherwise. */

@@ -2,11 +2,11 @@
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { isSameJson } from '../../../core/util/canonical.ts';
-import type { JsonObject } from '../../../core/util/json.ts';
+import { objectIn, type JsonObject } from '../../../core/util/json.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import { nearest } from '../../text/nearest.ts';
 import { linksObject, pairObject } from './links.ts';
-import { isList, itemsOf, objectOf } from './reader.ts';
+import { isList, itemsOf } from './reader.ts';
 
 /** Nobody types a larger network, and each name is compared with each. */
 const TYPED_NODES_MAX = 100;
@@ -53,7 +53,7 @@ function inventedNodes(pairs: readonly JsonObject[], nodes: readonly NodeId[]): 
 
 export function networkWarnings(document: JsonObject, nodes: readonly NodeId[]): ProtocolWarning[] {
   const { links } = document;
-  const pairs = itemsOf(objectOf(linksObject(links))['pairs'], []).map(([pair]) => pairObject(pair));
+  const pairs = itemsOf(objectIn(linksObject(links))['pairs'], []).map(([pair]) => pairObject(pair));
   const joined = nodes.filter((node) => /[，、；]/.test(node));
   const others = nodes.filter((node) => !/[，、；]/.test(node));
   const areListed = ['nodes', 'regions', 'parts'].some((key) => key in document);

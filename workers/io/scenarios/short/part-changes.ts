@@ -4,12 +4,12 @@ import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { isSameJson } from '../../../core/util/canonical.ts';
-import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { compose } from '../../../protocols/systems/parts/compose.ts';
 import { ineffective } from '../../../protocols/systems/parts/ineffective.ts';
 import { callersOf, instancesOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { readPart, type System } from './parts.ts';
-import { isList, objectOf, omitted, picked, partObjectOf, type Path, type Reader } from './reader.ts';
+import { isList, omitted, picked, partObjectOf, type Path, type Reader } from './reader.ts';
 import { hasSteps, STEP_SETTINGS, withPartSetting } from './step-settings.ts';
 
 /** Objects that hold several settings. Percentiles, a histogram and a mix of calls are one value each. */
@@ -18,7 +18,7 @@ const NESTED = ['count', 'endpoints'];
 /** Merges settings over earlier ones. Keys that a nested setting omits are kept. */
 function merged(before: JsonObject, set: JsonObject): JsonObject {
   const nested = NESTED.flatMap((key) =>
-    isObject(set[key]) ? [[key, { ...objectOf(before[key]), ...set[key] }]] : [],
+    isObject(set[key]) ? [[key, { ...objectIn(before[key]), ...set[key] }]] : [],
   );
   return { ...before, ...set, ...Object.fromEntries(nested) };
 }
@@ -111,7 +111,7 @@ export class PartChanges {
     const before = this.#written.get(part.name);
     const errors = reader.findings.length;
     // A value is validated before it is spread over the steps.
-    if (hasSteps(objectOf(before))) readPart(reader, name, { is: part.is, ...picked(set, STEP_SETTINGS) }, [], path);
+    if (hasSteps(objectIn(before))) readPart(reader, name, { is: part.is, ...picked(set, STEP_SETTINGS) }, [], path);
     if (reader.findings.length > errors || !reader.attempt(path, () => withSettings(before, set))) return [];
     const between = (from: JsonObject, to: JsonObject) =>
       this.#between(reader, part, [from, to], Object.keys(set), path);

@@ -1,10 +1,10 @@
 /** A part's settable names: its settings, and the values inside its work time, its count and its steps. */
 import { listCallPools } from '../../../core/model/recorded.ts';
 import { defaultsOf, UNLIMITED, type Setting, type Settings } from '../../../core/model/setting.ts';
-import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { autoscalingSettings, callOptions, kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
 import { rateRange, shareOfPercentile, workRange } from './part-values.ts';
-import { isList, objectOf } from './reader.ts';
+import { isList } from './reader.ts';
 import { hasSteps, meanWorkOfSteps } from './step-settings.ts';
 
 /** A nested value of a part as written. `path` leads to it, and `name` is the suffix after the part's name. */
@@ -23,7 +23,7 @@ function listSettings(settings: Settings, given: JsonObject = {}): readonly Part
 }
 
 function listPercentiles(work: Json | undefined): readonly PartValue[] {
-  const keys = Object.keys(objectOf(work)).filter((key) => shareOfPercentile(key) !== undefined);
+  const keys = Object.keys(objectIn(work)).filter((key) => shareOfPercentile(key) !== undefined);
   return inside(
     'work',
     ['work'],
@@ -42,7 +42,7 @@ const callValues = listSettings(
 
 function listCallValues({ otherwise }: JsonObject): readonly PartValue[] {
   if (!otherwise) return [...callValues, ...listSettings({ otherwise: { type: 'text', default: '' } })];
-  return [...callValues, ...inside('otherwise', ['otherwise'], listCallValues(objectOf(otherwise)))];
+  return [...callValues, ...inside('otherwise', ['otherwise'], listCallValues(objectIn(otherwise)))];
 }
 
 /** Steps count from 1, and so do the calls of a parallel step. */
@@ -63,7 +63,7 @@ function listStepValues(steps: Json | undefined): readonly PartValue[] {
 export function listPartValues(part: JsonObject): readonly PartValue[] {
   const is = kindNames.find((kind) => kind === part['is']);
   const { work, count, endpoints, steps } = part;
-  const { target } = objectOf(count);
+  const { target } = objectIn(count);
   const rate = typeof target === 'string' && target.includes('/') && { target: { ...rateRange, default: 1 } };
   const ofSteps = hasSteps(part) && { work: { ...workRange, default: meanWorkOfSteps(part) } };
   const pools = listCallPools(part).map(
@@ -75,7 +75,7 @@ export function listPartValues(part: JsonObject): readonly PartValue[] {
     ...listPercentiles(work),
     ...(isObject(count) ? inside('count', ['count'], listSettings({ ...autoscalingSettings, ...rate })) : []),
     ...inside('steps', ['steps'], listStepValues(steps)),
-    ...Object.entries(objectOf(endpoints)).flatMap(([name, own]) =>
+    ...Object.entries(objectIn(endpoints)).flatMap(([name, own]) =>
       inside(name, ['endpoints', name], listStepValues(own)),
     ),
   ];
@@ -85,11 +85,11 @@ export function listPartValues(part: JsonObject): readonly PartValue[] {
 export function withPartValue(written: Json | undefined, [key, ...rest]: PartValue['path'], value: Json): Json {
   if (key === undefined) return value;
   if (isList(written)) return written.with(Number(key), withPartValue(written[Number(key)], rest, value));
-  const object = typeof written === 'string' ? { call: written } : objectOf(written);
+  const object = typeof written === 'string' ? { call: written } : objectIn(written);
   return { ...object, [key]: withPartValue(object[key], rest, value) };
 }
 
 export function readPartValue(written: Json | undefined, [key, ...rest]: PartValue['path']): Json | undefined {
   if (key === undefined) return written;
-  return readPartValue(isList(written) ? written[Number(key)] : objectOf(written)[key], rest);
+  return readPartValue(isList(written) ? written[Number(key)] : objectIn(written)[key], rest);
 }

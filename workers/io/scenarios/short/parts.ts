@@ -3,7 +3,7 @@ import { defaultsOf } from '../../../core/model/setting.ts';
 import { rangeOfSetting } from '../../../core/model/parameter.ts';
 import type { Parameter } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { listCallsInSteps } from '../../../protocols/systems/parts/calls.ts';
 import { compose, type Composition, type Transport } from '../../../protocols/systems/parts/compose.ts';
 import { kindNames, partKinds, retriesElsewhere, type KindName } from '../../../protocols/systems/parts/kinds.ts';
@@ -12,7 +12,7 @@ import { NODES_MAX } from '../../graphs/limits.ts';
 import { readEndpoints, readMix, type ReadEnd } from './endpoints.ts';
 import { placeInRegion, type Names } from './nodes.ts';
 import { readAutoscaling, readCurve, readRequests, readWork } from './part-values.ts';
-import { isList, itemsOf, objectOf, type Path, type Reader } from './reader.ts';
+import { isList, itemsOf, type Path, type Reader } from './reader.ts';
 import { listUpdated } from './rolling-restart.ts';
 import { checkBounds, readSettings } from './values.ts';
 
@@ -142,10 +142,10 @@ export function readParts(reader: Reader, form: JsonObject, names: Names, transp
   const composed = reader.findings.length === errors ? compose(parts, transport) : { problems: [] };
   if ('problems' in composed) {
     for (const { part, at, key, args } of composed.problems) {
-      const place = [at, 'endpoints', 'steps'].find((each) => each !== null && each in objectOf(objectOf(value)[part]));
+      const place = [at, 'endpoints', 'steps'].find((each) => each !== null && each in objectIn(objectIn(value)[part]));
       reader.report(at === null ? ['parts', part] : ['parts', part, place ?? at], key, args);
     }
-    for (const name of Object.keys(objectOf(value))) names.add({ id: name, label: name }, ['parts', name]);
+    for (const name of Object.keys(objectIn(value))) names.add({ id: name, label: name }, ['parts', name]);
     names.isIncomplete = true;
     return undefined;
   }
@@ -158,7 +158,7 @@ export function readParts(reader: Reader, form: JsonObject, names: Names, transp
     const nodes = part.settings['restartBackOff'] ? instancesOf(part) : nodesOf(composed, part.name);
     if (!nodes.includes(part.name)) names.addGroup(part.name, nodes, ['parts', part.name]);
   }
-  return { ...composed, parts, written: objectOf(value), transport };
+  return { ...composed, parts, written: objectIn(value), transport };
 }
 
 const nodesOf = ({ nodes }: Composition, name: string): readonly NodeId[] =>
@@ -169,10 +169,10 @@ const nodesOf = ({ nodes }: Composition, name: string): readonly NodeId[] =>
  * then in none: it stands for a quorum, which outlives any one region.
  */
 export function readPartRegions(reader: Reader, document: JsonObject, names: Names, system?: System): void {
-  const declared = Object.keys(objectOf(document['regions']));
-  for (const [name, part] of Object.entries(objectOf(document['parts']))) {
+  const declared = Object.keys(objectIn(document['regions']));
+  for (const [name, part] of Object.entries(objectIn(document['parts']))) {
     const path = ['parts', name, 'region'];
-    const regions = itemsOf(objectOf(part)['region'], path).flatMap(([item, at]) => {
+    const regions = itemsOf(objectIn(part)['region'], path).flatMap(([item, at]) => {
       const region = reader.name(item, at);
       const isUnknown = region !== undefined && declared.length > 0 && !declared.includes(region);
       return (isUnknown ? reader.unknownName(region, at, declared) : region) ?? [];
@@ -192,7 +192,7 @@ export function partParameters({ parts, written }: System): readonly Parameter[]
     return Object.keys(settings).flatMap((key, at): Parameter[] => {
       if (endpoints && key === 'work') return [];
       const isStructured =
-        typeof objectOf(written[part])[key] === 'object' && !('list' in settings[key]!) && key !== 'trace';
+        typeof objectIn(written[part])[key] === 'object' && !('list' in settings[key]!) && key !== 'trace';
       const range = (at < OFFERED || key in given || key === 'trace') && !isStructured && rangeOfSetting(settings, key);
       return range ? [{ ...range, name: `${part}.${key}`, default: given[key] ?? defaults[key]!, sets: [] }] : [];
     });

@@ -1,10 +1,10 @@
 /** Writes a changed value into its YAML or JSON text. The library would print the whole text anew. */
 import { isAlias, isMap, isNode, isScalar, isSeq, type Document } from 'yaml';
 import { canonicalText, isSameJson } from '../../../core/util/canonical.ts';
-import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { matchItems } from '../../../core/util/text-lines.ts';
 import { endOf, endOfToken, listEntries, startOf, type YamlEntry } from './entries.ts';
-import { isList, objectOf, type Path } from './reader.ts';
+import { isList, type Path } from './reader.ts';
 import { writeInFlow, writeYaml } from './write.ts';
 
 /** An entry after the change. `old` is the entry in the text that it updates, and `moved` one whose lines it takes. */
@@ -61,7 +61,7 @@ export class TextPatch {
     const entries = listEntries(node, this.#text);
     const wanted = isList(after)
       ? this.#pairListEntries(entries, isList(before) ? before : [], after)
-      : this.#pairMapEntries(entries, objectOf(before), objectOf(after));
+      : this.#pairMapEntries(entries, objectIn(before), objectIn(after));
     // The pair in `[call: db]` is a mapping without braces.
     const needsBraces = !node.srcToken && wanted.length > 1;
     if (needsBraces) this.#splice(startOf(node), startOf(node), '{ ');
@@ -203,5 +203,5 @@ export class TextPatch {
 /** Whether both are mappings or both lists, and neither is empty. */
 function areSameKindAndNonEmpty(node: unknown, value: Json): boolean {
   if (isSeq(node)) return node.items.length > 0 && isList(value) && value.length > 0;
-  return isMap(node) && node.items.length > 0 && Object.keys(objectOf(value)).length > 0;
+  return isMap(node) && node.items.length > 0 && Object.keys(objectIn(value)).length > 0;
 }

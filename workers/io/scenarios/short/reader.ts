@@ -1,6 +1,6 @@
 /** Reads the values of a document, and collects every error with its path instead of stopping at the first. */
 import type { NoteArgs } from '../../../core/model/event.ts';
-import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { ShortError, type ShortProblemKey } from '../../text/short-error.ts';
 import { InputError, shown } from '../../text/input-error.ts';
 import { nearest } from '../../text/nearest.ts';
@@ -19,12 +19,9 @@ export function pathName(path: Path): string {
 
 export const isList = (value: Json | undefined): value is readonly Json[] => Array.isArray(value);
 
-/** For a value whose errors are reported elsewhere. */
-export const objectOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
-
 /** A part that is written as its kind alone, such as `db: database`, has no other settings. */
 export const partObjectOf = (part: Json | undefined): JsonObject =>
-  typeof part === 'string' ? { is: part } : objectOf(part);
+  typeof part === 'string' ? { is: part } : objectIn(part);
 
 /** The items of a list with their paths. A single value counts as a list of one. */
 export function itemsOf(value: Json | undefined, path: Path): readonly (readonly [Json, Path])[] {

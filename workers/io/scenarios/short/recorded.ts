@@ -6,8 +6,8 @@ import {
   listUnansweredParts,
   type PoolSize,
 } from '../../../core/model/recorded.ts';
-import type { Json, JsonObject } from '../../../core/util/json.ts';
-import { itemsOf, objectOf } from './reader.ts';
+import { objectIn, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { itemsOf } from './reader.ts';
 
 /** Properties that a recording does not show, and that are guessed. Each has the sentence `warning.guessed-NAME`. */
 export const GUESSES = [
@@ -101,8 +101,8 @@ const naming = (key: ProtocolWarning['key'], list: Json | undefined): readonly P
   listOf(list).length > 0 ? [{ key, args: { names: listOf(list).map(textOf) } }] : [];
 
 function comparisonOf(written: Json): ProtocolWarning {
-  const { from, to, recorded, simulated } = objectOf(written);
-  const [there, here] = [objectOf(recorded), objectOf(simulated)];
+  const { from, to, recorded, simulated } = objectIn(written);
+  const [there, here] = [objectIn(recorded), objectIn(simulated)];
   const args = {
     from: textOf(from),
     to: textOf(to),
@@ -117,7 +117,7 @@ function comparisonOf(written: Json): ProtocolWarning {
 function endpointWarnings(endpoints: readonly JsonObject[]): readonly ProtocolWarning[] {
   const names = endpoints.flatMap(({ name, misses }) => (misses === true ? textOf(name) : []));
   const compare = ({ name, recorded, simulated }: JsonObject): ProtocolWarning => {
-    const both = (key: string): string => [recorded, simulated].map((side) => textOf(objectOf(side)[key])).join(' | ');
+    const both = (key: string): string => [recorded, simulated].map((side) => textOf(objectIn(side)[key])).join(' | ');
     return {
       key: 'warning.compared-endpoint',
       args: { name: textOf(name), p50: both('p50'), p99: both('p99'), count: both('count'), failed: both('failed') },
@@ -147,12 +147,12 @@ function poolWarnings(sizes: readonly PoolSize[]): readonly ProtocolWarning[] {
 }
 
 export function recordedWarnings(document: JsonObject): readonly ProtocolWarning[] {
-  const { compared, endpoints, guessed, leftOut, deployed, notDeployed, masked, sampled } = objectOf(
+  const { compared, endpoints, guessed, leftOut, deployed, notDeployed, masked, sampled } = objectIn(
     document['recorded'],
   );
   return [
     ...listUnansweredParts(document).map((args) => ({ key: 'warning.unanswered', args }) as const),
-    ...endpointWarnings(listOf(endpoints).map(objectOf)),
+    ...endpointWarnings(listOf(endpoints).map(objectIn)),
     ...naming('warning.overloaded-recording', listOverloadedParts(document)),
     ...poolWarnings(listPoolSizes(document)),
     ...listOf(compared).map(comparisonOf),

@@ -1,11 +1,11 @@
 /** The events `rolling-restart`, which keeps to a timetable, and `rolling-update`, which a control plane paces. */
 import { defaultsOf, type Settings } from '../../../core/model/setting.ts';
 import { DAY, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { objectIn, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { controlPlaneOf } from '../../../protocols/systems/parts/part.ts';
 import type { Names } from './nodes.ts';
 import type { PartChanges } from './part-changes.ts';
-import { itemsOf, objectOf, picked, type Path, type Reader } from './reader.ts';
+import { itemsOf, picked, type Path, type Reader } from './reader.ts';
 import { readSettings } from './values.ts';
 
 export const ROLLING_RESTART = 'rolling-restart';
@@ -56,7 +56,7 @@ export function readRollingRestart(
 
 /** The names of the parts that events update. */
 export function listUpdated(events: Json | undefined): readonly Json[] {
-  return itemsOf(events, []).flatMap(([event]) => objectOf(event)[ROLLING_UPDATE] ?? []);
+  return itemsOf(events, []).flatMap(([event]) => objectIn(event)[ROLLING_UPDATE] ?? []);
 }
 
 /** @returns the plain event that gives the parts' control planes a new revision */

@@ -4,7 +4,7 @@ import type { ProtocolWarning, Registry } from '../../../core/model/protocol.ts'
 import { withoutSuggestion, type Parameter, type Scenario, type Source } from '../../../core/model/scenario.ts';
 import { defaultsOf, type Setting, type Settings } from '../../../core/model/setting.ts';
 import type { Topology } from '../../../core/model/topology.ts';
-import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { isSameJson } from '../../../core/util/canonical.ts';
 import { ShortError } from '../../text/short-error.ts';
 import { InputError, shown, unlessInvalid } from '../../text/input-error.ts';
@@ -13,7 +13,7 @@ import { clientKeys, clientsObject } from './clients.ts';
 import { expandShort, plainKeys, type Expanded } from './expand.ts';
 import { linksObject, linkValues, SHAPES } from './links.ts';
 import { listPartValues, readPartValue, withPartValue, type PartValue } from './part-targets.ts';
-import { itemsOf, objectOf, omitted, picked, Reader, partObjectOf, mapValues } from './reader.ts';
+import { itemsOf, omitted, picked, Reader, partObjectOf, mapValues } from './reader.ts';
 import { entriesOfRun, isExact, runnablesOf } from './run.ts';
 import { withPartSetting } from './step-settings.ts';
 import { listTransportBugs } from './transport.ts';
@@ -41,7 +41,7 @@ type Target = {
 };
 
 function withValue(object: JsonObject, [key = '', ...rest]: readonly string[], value: Json): JsonObject {
-  return { ...object, [key]: rest.length === 0 ? value : withValue(objectOf(object[key]), rest, value) };
+  return { ...object, [key]: rest.length === 0 ? value : withValue(objectIn(object[key]), rest, value) };
 }
 
 function targetsAt(
@@ -60,18 +60,18 @@ function targetsAt(
 /** A value for all links replaces the values of regions and of single links. */
 function withLinkValue(document: JsonObject, path: readonly string[], value: Json): JsonObject {
   const written = document['links'];
-  const links = Array.isArray(written) && 'parts' in document ? { pairs: written } : objectOf(linksObject(written));
+  const links = Array.isArray(written) && 'parts' in document ? { pairs: written } : objectIn(linksObject(written));
   const without = (values: Json): Json => {
     if (!isObject(values)) return Array.isArray(values) ? values.map(without) : values;
     return mapValues(omitted(values, path), without);
   };
-  return { ...document, links: withValue(path.length === 1 ? objectOf(without(links)) : links, path, value) };
+  return { ...document, links: withValue(path.length === 1 ? objectIn(without(links)) : links, path, value) };
 }
 
 function withRunValue(document: JsonObject, name: string, key: string, value: Json): JsonObject {
   const { run } = document;
   if (isExact(run)) {
-    const items = itemsOf(run, []).map(([item]) => (typeof item === 'string' ? { [item]: {} } : objectOf(item)));
+    const items = itemsOf(run, []).map(([item]) => (typeof item === 'string' ? { [item]: {} } : objectIn(item)));
     return { ...document, run: items.map((item) => (name in item ? withValue(item, [name, key], value) : item)) };
   }
   const entries = Object.fromEntries(entriesOfRun(run).map(([each, given]) => [each, given ?? {}]));
@@ -107,7 +107,7 @@ function runTargets({ processes }: Scenario, document: JsonObject, registry: Reg
   ];
 }
 
-const partIn = (document: JsonObject, name: string): JsonObject => partObjectOf(objectOf(document['parts'])[name]);
+const partIn = (document: JsonObject, name: string): JsonObject => partObjectOf(objectIn(document['parts'])[name]);
 
 /** `scale` without a part's name is that of all clients. */
 function partTargets(document: JsonObject): [string, Target][] {
@@ -117,7 +117,7 @@ function partTargets(document: JsonObject): [string, Target][] {
       path.length === 1 ? withPartSetting(part, String(path[0]), value) : withPartValue(part, path, value);
     return withValue(before, ['parts', name], changed);
   };
-  const names = Object.keys(objectOf(document['parts']));
+  const names = Object.keys(objectIn(document['parts']));
   const clients = names.filter((name) => partIn(document, name)['is'] === 'clients');
   const own = names.flatMap((name) =>
     listPartValues(partIn(document, name)).map(({ name: inner, path, shape }): [string, Target] => {
@@ -148,7 +148,7 @@ function partTargets(document: JsonObject): [string, Target][] {
 function regionTargets(document: JsonObject): [string, Target][] {
   const place = (before: JsonObject, name: string, region: Json): JsonObject => {
     let changed = withValue(before, ['parts', name], { ...partIn(before, name), region });
-    for (const [each, written] of Object.entries(objectOf(before['regions']))) {
+    for (const [each, written] of Object.entries(objectIn(before['regions']))) {
       const members = [written].flat();
       const others = members.filter((member) => member !== name);
       if (others.length < members.length) changed = withValue(changed, ['regions', each], others);
@@ -156,7 +156,7 @@ function regionTargets(document: JsonObject): [string, Target][] {
     return changed;
   };
   const shape = { type: 'text', list: true, default: [] } as const;
-  return Object.keys(objectOf(document['parts'])).map((name) => [
+  return Object.keys(objectIn(document['parts'])).map((name) => [
     `${name}.region`,
     { shape, key: 'region', present: null, set: (before, value) => place(before, name, value) },
   ]);
@@ -166,7 +166,7 @@ function regionTargets(document: JsonObject): [string, Target][] {
 function countTargets({ topology, processes }: Scenario, document: JsonObject): [string, Target][] {
   const servers = processes.find(({ config }) => config['servedBy'])?.config['servers'];
   const paths = ['nodes', 'regions'].flatMap((key) =>
-    Object.entries(objectOf(document[key])).flatMap(([name, count]) =>
+    Object.entries(objectIn(document[key])).flatMap(([name, count]) =>
       typeof count === 'number' ? [[key, name]] : [],
     ),
   );
@@ -180,7 +180,7 @@ function countTargets({ topology, processes }: Scenario, document: JsonObject): 
       present:
         path[1] === undefined
           ? (Array.isArray(servers) ? servers : topology.nodes).length
-          : objectOf(document[path[0]!])[path[1]]!,
+          : objectIn(document[path[0]!])[path[1]]!,
       set: (before, value) => withValue(before, path, value),
     },
   ]);

@@ -1,13 +1,13 @@
 /** A bug switch of TCP needs TCP, so in a system without it the switch makes the calls travel as segments. */
 import type { Registry } from '../../../core/model/protocol.ts';
-import type { JsonObject } from '../../../core/util/json.ts';
+import { objectIn, type JsonObject } from '../../../core/util/json.ts';
 import { transports, type Transport } from '../../../protocols/systems/parts/compose.ts';
 import { brokerKinds } from '../../../protocols/systems/parts/kinds.ts';
-import { itemsOf, objectOf } from './reader.ts';
+import { itemsOf } from './reader.ts';
 
 /** The bug switches that choose the transport of a document. A broker has TCP anyway. */
 export function listTransportBugs(document: JsonObject, registry: Registry): readonly string[] {
-  const kinds = Object.values(objectOf(document['parts'])).map((part) => objectOf(part)['is'] ?? part);
+  const kinds = Object.values(objectIn(document['parts'])).map((part) => objectIn(part)['is'] ?? part);
   if (kinds.length === 0 || 'transport' in document || brokerKinds.some((kind) => kinds.includes(kind))) return [];
   return registry.find(({ protocol }) => protocol.name === 'tcp')?.bugs.map(({ name }) => name) ?? [];
 }

@@ -13,7 +13,7 @@ import {
 import type { PlacedProblem, Problem, ShortForm } from '../../../core/contract/types.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import type { Source } from '../../../core/model/scenario.ts';
-import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { isSameJson } from '../../../core/util/canonical.ts';
 import { asWritten, withPlainLines } from '../../../core/util/text-lines.ts';
 import { placesIn } from '../../text/decode.ts';
@@ -26,7 +26,7 @@ import { isOfPartsAlone } from '../unvalidated.ts';
 import { isCodeFile } from './detect.ts';
 import { SOURCE_LENGTH_MAX } from '../scenario-schema.ts';
 import { expandShort, type Expanded } from './expand.ts';
-import { ERRORS_MAX, objectOf, ShortFormError, type Finding } from './reader.ts';
+import { ERRORS_MAX, ShortFormError, type Finding } from './reader.ts';
 import { hintsFor } from './hints/document.ts';
 import { withPlainPunctuation } from './punctuation.ts';
 import { listEntries, type YamlEntry } from './entries.ts';
@@ -234,7 +234,7 @@ export async function loadShort(
   }
   if (isCodeFile(written) && !readBeside) throw new ShortError('code.beside', { file: written });
   const code = isCodeFile(written) ? await readBeside!(written) : written;
-  return readShort(text, await registryFor({ ...objectOf(value), code }, catalog), code);
+  return readShort(text, await registryFor({ ...objectIn(value), code }, catalog), code);
 }
 
 function listParts(text: string): readonly YamlEntry[] {
@@ -290,9 +290,9 @@ function withLinesOfParts(written: string, earlier: string, parts: JsonObject): 
 
 /** Gives pasted parts the lines that they had before they were cut. The order of the parts is that of the text. */
 export function restoreCut({ document, text }: Required<Source>, beforeCut: string): Source {
-  const valueOf = (written: string): JsonObject => objectOf(parseYaml(normalised(written)).value);
+  const valueOf = (written: string): JsonObject => objectIn(parseYaml(normalised(written)).value);
   const hasSameLayout = patched(beforeCut, valueOf(text)) === text;
-  const parts = objectOf(document['parts']);
+  const parts = objectIn(document['parts']);
   const layout = hasSameLayout ? beforeCut : withLinesOfParts(text, `${normalised(beforeCut)}\n`, parts);
   const restored = patched(layout, document);
   return restored === null ? { document, text } : { document: valueOf(restored), text: restored };

@@ -1,6 +1,6 @@
 /** How long the parts of a system take to react to a failure. */
 import { cutsLinks, type SingleFault } from '../../../core/model/fault.ts';
-import { objectIn } from '../../../core/model/recorded.ts';
+import { objectIn } from '../../../core/util/json.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { listCalls } from './calls.ts';
 import { callersOf, controlPlaneOf, endOf, endsOf, isReplicated, numberOf, settingOf, type Part } from './part.ts';

@@ -1,7 +1,7 @@
 /** A call with settings of its own, or with a fallback, is a step. */
-import { isObject, type JsonObject } from '../../../../core/util/json.ts';
+import { isObject, objectIn, type JsonObject } from '../../../../core/util/json.ts';
 import { callOptions } from '../../../../protocols/systems/parts/kinds.ts';
-import { itemsOf, objectOf, omitted, picked } from '../reader.ts';
+import { itemsOf, omitted, picked } from '../reader.ts';
 import { entriesOf, type Entry } from './hints.ts';
 import { correctSetting, textOf } from './settings.ts';
 import { namesIn, partNamed, type Edge, type TypedPart } from './typed-parts.ts';
@@ -19,7 +19,7 @@ const fallbackIn = (entries: readonly Entry[]): string =>
 /** The settings that an entry gives to the call of `to`, in `{ service: db, timeout: 1s }` or `db: { timeout: 1s }`. */
 export function optionsIn(part: TypedPart, { key, value }: Entry, to: string): JsonObject {
   if (!canGetSteps(part) || meanings(key, arrowWords)[0] !== 'calls') return {};
-  const call = objectOf(itemsOf(value, []).find(([item]) => namesIn(item).includes(to))?.[0]);
+  const call = objectIn(itemsOf(value, []).find(([item]) => namesIn(item).includes(to))?.[0]);
   const typed = isObject(call[to]) ? call[to] : call;
   const entries = entriesOf(typed, []);
   const settings = Object.assign({}, typed, ...entries.map((each) => correctSetting(part.is, each.key, each.value)));

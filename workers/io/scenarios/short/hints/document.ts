@@ -3,12 +3,12 @@
  * again, so that the errors behind the first ones are told with them. The corrected document never runs: it has guesses.
  */
 import type { Registry } from '../../../../core/model/protocol.ts';
-import { isObject, type Json, type JsonObject } from '../../../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../../core/util/json.ts';
 import type { Part } from '../../../../protocols/systems/parts/part.ts';
 import { nearest } from '../../../text/nearest.ts';
 import { expandShort, SHORT_KEYS } from '../expand.ts';
 import { PARTS_MAX, readPart } from '../parts.ts';
-import { isList, itemsOf, objectOf, omitted, pathName, Reader, ShortFormError, type Finding } from '../reader.ts';
+import { isList, itemsOf, omitted, pathName, Reader, ShortFormError, type Finding } from '../reader.ts';
 import { mergeAutoscalers } from './autoscalers.ts';
 import { correctEvents, correctExpectations } from './events.ts';
 import { entriesOf, Hints, type Entry } from './hints.ts';
@@ -25,13 +25,13 @@ const isKeyOfPart = (entry: Entry): boolean =>
 const isPart = (value: Json): boolean =>
   entriesOf(value, []).some((entry) => identityOf(entry) !== 'name' && !isObject(entry.value) && isKeyOfPart(entry));
 
-const holdsParts = (value: Json): boolean => (isList(value) ? value : Object.values(objectOf(value))).some(isPart);
+const holdsParts = (value: Json): boolean => (isList(value) ? value : Object.values(objectIn(value))).some(isPart);
 
 /** The key of the short form that an entry at the top stands for. */
 function meaningOf({ key, value }: Entry): string | undefined {
   const isPlain = typeof value !== 'object';
   const isLoad =
-    key === 'clients' || (key === 'workload' && !itemsOf(value, []).some(([item]) => 'request' in objectOf(item)));
+    key === 'clients' || (key === 'workload' && !itemsOf(value, []).some(([item]) => 'request' in objectIn(item)));
   // The `networks` of Compose have no values of links.
   if (isLoad || key === 'networks') return undefined;
   if (key === 'nodes' && holdsParts(value)) return 'parts';
@@ -70,7 +70,7 @@ function strayParts(entry: Entry): readonly TypedPart[] {
 
 /** The short form has `links` too, which name no calls. */
 function edgesIn(entry: Entry, parts: readonly TypedPart[]): readonly Edge[] {
-  const isCall = (item: Json): boolean => /->|→/.test(textOf(item)) || 'from' in objectOf(item);
+  const isCall = (item: Json): boolean => /->|→/.test(textOf(item)) || 'from' in objectIn(item);
   const isOwn = entry.key === 'links' && !itemsOf(entry.value, []).some(([item]) => isCall(item));
   const edges = meaningOf(entry) === 'links' && !isOwn ? edgesOfList(entry.value) : [];
   return edges.some(({ from }) => parts.some(({ name }) => name === from)) ? edges : [];
@@ -78,9 +78,9 @@ function edgesIn(entry: Entry, parts: readonly TypedPart[]): readonly Edge[] {
 
 function reportEdges(hints: Hints, { value, path }: Entry): void {
   hints.say(path, 'hint.edges');
-  const edges = itemsOf(value, path).filter(([item]) => 'from' in objectOf(item) || 'source' in objectOf(item));
+  const edges = itemsOf(value, path).filter(([item]) => 'from' in objectIn(item) || 'source' in objectIn(item));
   const settings = edges.flatMap(([item, at]) =>
-    entriesOf(omitted(objectOf(item), ['from', 'source', 'to', 'target']), at),
+    entriesOf(omitted(objectIn(item), ['from', 'source', 'to', 'target']), at),
   );
   for (const setting of settings) hints.say(setting.path, 'hint.of-edge');
 }
@@ -165,7 +165,7 @@ function allFindingsOf(document: JsonObject, registry: Registry): readonly Findi
     const wrong = removable.flatMap(({ path: [top, part, key] }) =>
       top === 'parts' && part === name ? String(key) : [],
     );
-    return [name, omitted(objectOf(value), wrong)];
+    return [name, omitted(objectIn(value), wrong)];
   });
   const told = new Set(first.map(({ path }) => pathName(path)));
   const hidden = findingsOf({ ...document, parts: Object.fromEntries(parts) }, registry);
@@ -177,7 +177,7 @@ const TYPED_LENGTH_MAX = 20_000;
 
 /** All that must change in a refused system; nothing for another document. */
 export function hintsFor(document: Json, registry: Registry): readonly Finding[] {
-  const has = (key: string): boolean => key in objectOf(document);
+  const has = (key: string): boolean => key in objectIn(document);
   const isSystem = !has('code') && (has('parts') || has('services') || !has('run'));
   if (!isSystem || JSON.stringify(document).length > TYPED_LENGTH_MAX) return [];
   const hints = new Hints();

@@ -1,11 +1,11 @@
 /** The events and expectations of a system as they should be written. */
 import { parseDuration, writeDuration } from '../../../../core/model/time.ts';
 import { isSameJson } from '../../../../core/util/canonical.ts';
-import { isObject, type Json, type JsonObject } from '../../../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../../core/util/json.ts';
 import { instancesOf, numberOf, type Part } from '../../../../protocols/systems/parts/part.ts';
 import { nearest } from '../../../text/nearest.ts';
 import { KINDS } from '../events.ts';
-import { isList, itemsOf, objectOf, omitted, picked } from '../reader.ts';
+import { isList, itemsOf, omitted, picked } from '../reader.ts';
 import { writeOnOneLine } from '../write.ts';
 import { entriesOf, type Entry, type Hints } from './hints.ts';
 import { correctDuration, correctSetting, textOf, UNIT_OF_KEY } from './settings.ts';
@@ -28,7 +28,7 @@ function readSentence(sentence: string, parts: readonly Part[]): JsonObject {
 /** `slow: { target: db, latency: 1s }` has the keys of the event inside it. */
 function flattened(event: JsonObject): JsonObject {
   const action = Object.keys(event).find((key) => isObject(event[key]) && isFault(key));
-  return action === undefined ? event : { ...omitted(event, [action]), action, ...objectOf(event[action]) };
+  return action === undefined ? event : { ...omitted(event, [action]), action, ...objectIn(event[action]) };
 }
 
 /** `from: 2s, to: 5s`, or `until: 5s`, as `at` and `for`. */
@@ -72,7 +72,7 @@ function correctChange(event: JsonObject, parts: readonly Part[]): JsonObject {
   const part = partOf(event['configure'], parts);
   if (!part) return event;
   const own = ['at', 'configure', 'for', 'on', 'id', 'done', 'order'];
-  const typed = Object.entries({ ...omitted(event, [...own, 'set']), ...objectOf(event['set']) });
+  const typed = Object.entries({ ...omitted(event, [...own, 'set']), ...objectIn(event['set']) });
   const settings = (typed.length > 0 ? typed : [['factor', 10] as const]).map(([key, value]) =>
     correctChangedSetting(part, key, value),
   );
@@ -114,7 +114,7 @@ function correctEvent(item: Json, parts: readonly Part[]): JsonObject | null {
 }
 
 export function correctEvents(hints: Hints, { value, path }: Entry, parts: readonly Part[]): Json {
-  const isByTime = /^\d/.test(Object.keys(objectOf(value))[0] ?? '');
+  const isByTime = /^\d/.test(Object.keys(objectIn(value))[0] ?? '');
   const items = isByTime
     ? entriesOf(value, path).map((entry) => [{ [entry.key]: entry.value }, entry.path] as const)
     : itemsOf(value, path);

@@ -1,16 +1,16 @@
 /** Collects the hints for a document, and where each corrected value stood in it. */
 import type { NoteArgs } from '../../../../core/model/event.ts';
 import { isSameJson } from '../../../../core/util/canonical.ts';
-import type { Json, JsonObject } from '../../../../core/util/json.ts';
+import { objectIn, type Json, type JsonObject } from '../../../../core/util/json.ts';
 import type { ShortProblemKey } from '../../../text/short-error.ts';
-import { objectOf, pathName, Reader, type Path } from '../reader.ts';
+import { pathName, Reader, type Path } from '../reader.ts';
 import { writeOnOneLine } from '../write.ts';
 
 /** A key with its value, as typed. */
 export type Entry = { readonly key: string; readonly value: Json; readonly path: Path };
 
 export const entriesOf = (object: Json | undefined, path: Path): Entry[] =>
-  Object.entries(objectOf(object)).map(([key, value]) => ({ key, value, path: [...path, key] }));
+  Object.entries(objectIn(object)).map(([key, value]) => ({ key, value, path: [...path, key] }));
 
 /** Each key in quotes of its own, since it may need a line of its own. */
 export const linesOf = (object: JsonObject): string[] =>

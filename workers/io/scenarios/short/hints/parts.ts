@@ -1,10 +1,10 @@
 /** The parts of a system as they should be written. */
 import { isSameJson } from '../../../../core/util/canonical.ts';
-import { isObject, type Json, type JsonObject } from '../../../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../../core/util/json.ts';
 import { kindNames, partKinds } from '../../../../protocols/systems/parts/kinds.ts';
 import { endOf } from '../../../../protocols/systems/parts/part.ts';
 import { nearest } from '../../../text/nearest.ts';
-import { isList, itemsOf, objectOf, omitted, picked, type Path } from '../reader.ts';
+import { isList, itemsOf, omitted, picked, type Path } from '../reader.ts';
 import { optionsIn, withSteps } from './calls.ts';
 import { entriesOf, linesOf, type Entry, type Hints } from './hints.ts';
 import { correctSetting, fits, settingsMeant, textOf } from './settings.ts';
@@ -45,7 +45,7 @@ function correctSteps(part: TypedPart, steps: Json, system: System): Json {
 function correctEndpoints(part: TypedPart, endpoints: Json, system: System): JsonObject {
   const listed = (item: JsonObject) =>
     [textOf(item['name'] ?? item['path']).replace(/^\//, ''), omitted(item, ['name', 'path'])] as const;
-  const named = isList(endpoints) ? endpoints.filter(isObject).map(listed) : Object.entries(objectOf(endpoints));
+  const named = isList(endpoints) ? endpoints.filter(isObject).map(listed) : Object.entries(objectIn(endpoints));
   if (named.length === 0) return isList(endpoints) ? {} : { endpoints };
   return { endpoints: Object.fromEntries(named.map(([name, steps]) => [name, correctSteps(part, steps, system)])) };
 }
@@ -113,7 +113,7 @@ function withoutEachKey(value: Json, path: Path): (readonly [Path, () => Json])[
       withoutEachKey(item, [...path, at]).map(([inner, rest]) => [inner, () => value.with(at, rest())] as const),
     );
   }
-  const object = objectOf(value);
+  const object = objectIn(value);
   return entriesOf(object, path).flatMap(({ key, value: held, path: at }) => {
     const deeper = withoutEachKey(held, at).map(
       ([inner, rest]) => [inner, (): Json => ({ ...object, [key]: rest() })] as const,

@@ -1,11 +1,11 @@
 /** The setting and the value that a typed key of a part stands for. */
 import type { Setting } from '../../../../core/model/setting.ts';
 import { quantityOf } from '../../../../core/model/units.ts';
-import { isObject, type Json, type JsonObject } from '../../../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../../core/util/json.ts';
 import { partKinds, type KindName } from '../../../../protocols/systems/parts/kinds.ts';
 import { shareOfPercentile } from '../part-values.ts';
 import { readPart } from '../parts.ts';
-import { itemsOf, objectOf, Reader, mapValues } from '../reader.ts';
+import { itemsOf, Reader, mapValues } from '../reader.ts';
 import { bare, meanings, scalingWords, settingWords, timeWords, wrapperWords } from './words.ts';
 
 /** The end of `latency_ms` or `timeoutSeconds`. */
@@ -58,7 +58,7 @@ function correctValue(name: string, shape: Setting, key: string, value: Json): J
   if (name === 'retries' && /^(max)?attempts$/.test(bare(key)) && typeof value === 'number') return value - 1;
   switch (shape.type) {
     case 'object':
-      if (isObject(value)) return Object.entries(value).map(([own, inner]) => ({ name: own, ...objectOf(inner) }));
+      if (isObject(value)) return Object.entries(value).map(([own, inner]) => ({ name: own, ...objectIn(inner) }));
       return itemsOf(value, []).map(([item]) => (typeof item === 'string' ? { name: item } : item));
     case 'text':
       return shape.choices?.find((choice) => bare(choice).startsWith(bare(textOf(value)) || ' ')) ?? value;

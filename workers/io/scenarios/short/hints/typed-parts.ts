@@ -1,9 +1,9 @@
 /** Finds the parts of a document wherever they were typed, with their kinds and the parts that they name. */
-import { isObject, type Json, type JsonObject } from '../../../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../../core/util/json.ts';
 import { brokerKinds, kindNames, partKinds, type KindName } from '../../../../protocols/systems/parts/kinds.ts';
 import { endOf } from '../../../../protocols/systems/parts/part.ts';
 import { nearest } from '../../../text/nearest.ts';
-import { isList, itemsOf, objectOf, type Path } from '../reader.ts';
+import { isList, itemsOf, type Path } from '../reader.ts';
 import { entriesOf, type Entry } from './hints.ts';
 import { correctSetting, textOf } from './settings.ts';
 import { arrowWords, identityWords, isWordFor, kindWords, meanings } from './words.ts';
@@ -62,7 +62,7 @@ export function typedParts({ key, value, path }: Entry, ofGroup?: KindName): Typ
   return itemsOf(value, path).map(([item, at], index) => {
     const entries = entriesOf(item, at);
     const name = textOf(entries.find((entry) => identityOf(entry) === 'name')?.value ?? item);
-    const whole = { key: name || `${key}${index + 1}`, value: objectOf(item), path: at };
+    const whole = { key: name || `${key}${index + 1}`, value: objectIn(item), path: at };
     const part = typedPart(!name && entries.length === 1 ? entries[0]! : whole, ofGroup);
     return { ...part, entries: part.entries.filter((entry) => identityOf(entry) !== 'name'), rewrite: 'hint.listed' };
   });

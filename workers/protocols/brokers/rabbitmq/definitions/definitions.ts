@@ -4,9 +4,9 @@
  */
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import type { Json, JsonObject } from '../../../../core/util/json.ts';
+import { objectIn, type Json, type JsonObject } from '../../../../core/util/json.ts';
 import { grouped } from '../../../../core/util/list.ts';
-import { fieldsOf, listOf, nameOf, textOf, vhostOf } from './file.ts';
+import { listOf, nameOf, textOf, vhostOf } from './file.ts';
 import { isForeign, keyOf, overflows, queueTypes, type Overflow, type QueueType, type Version } from './keys.ts';
 import { DEFAULT_VHOST, qualified } from './names.ts';
 import { policiesFor, policiesOf, type Policy } from './policies.ts';
@@ -73,11 +73,11 @@ export function lowest(limits: readonly (Json | undefined)[]): number | null {
 /** A queue without `x-queue-type` has the default type of its vhost, or of the node, if it is durable. */
 export function typeOf(source: Source, declared: JsonObject): QueueType {
   const known = (value: Json | undefined) => queueTypes.find((type) => type === value);
-  const own = known(fieldsOf(declared['arguments'])['x-queue-type'] ?? declared['type']);
+  const own = known(objectIn(declared['arguments'])['x-queue-type'] ?? declared['type']);
   if (own) return own;
   if (declared['durable'] === false || declared['auto_delete'] === true) return 'classic';
-  const vhost = listOf(fieldsOf(source.definitions)['vhosts']).find((entry) => nameOf(entry) === vhostOf(declared));
-  const said = fieldsOf(vhost?.['metadata'])['default_queue_type'] ?? vhost?.['default_queue_type'];
+  const vhost = listOf(objectIn(source.definitions)['vhosts']).find((entry) => nameOf(entry) === vhostOf(declared));
+  const said = objectIn(vhost?.['metadata'])['default_queue_type'] ?? vhost?.['default_queue_type'];
   return known(said) ?? source.default_queue_type;
 }
 
@@ -85,7 +85,7 @@ export function typeOf(source: Source, declared: JsonObject): QueueType {
 function queueOf(source: Source, declared: JsonObject, policies: readonly Policy[]): QueueRules {
   const [name, vhost, type] = [nameOf(declared), vhostOf(declared), typeOf(source, declared)];
   const quorum = type === 'quorum';
-  const says = fieldsOf(declared['arguments']);
+  const says = objectIn(declared['arguments']);
   const { user, operator } = policiesFor(policies, { name, vhost, type });
   const valuesOf = (key: string): readonly Json[] => {
     const { takes, policy } = keyOf(key)!;
@@ -121,13 +121,13 @@ function queueOf(source: Source, declared: JsonObject, policies: readonly Policy
 
 /** A queue that a program declares. The file's policies apply to it too. */
 export function declaredQueue(source: Source, declared: JsonObject): QueueRules {
-  return queueOf(source, declared, policiesOf(fieldsOf(source.definitions), [nameOf(declared)]));
+  return queueOf(source, declared, policiesOf(objectIn(source.definitions), [nameOf(declared)]));
 }
 
 function exchangeOf(declared: JsonObject, policies: readonly Policy[]): Exchange {
   const [name, vhost] = [nameOf(declared), vhostOf(declared)];
   const alternate =
-    textOf(fieldsOf(declared['arguments'])['alternate-exchange']) ??
+    textOf(objectIn(declared['arguments'])['alternate-exchange']) ??
     textOf(policiesFor(policies, { name, vhost, type: 'exchange' }).user['alternate-exchange']);
   return {
     name: qualified(vhost, name),
@@ -144,7 +144,7 @@ function bindingOf(declared: JsonObject): Binding {
     destination: named('destination'),
     toExchange: declared['destination_type'] === 'exchange',
     key: textOf(declared['routing_key']) ?? '',
-    arguments: fieldsOf(declared['arguments']),
+    arguments: objectIn(declared['arguments']),
   };
 }
 
@@ -155,7 +155,7 @@ function distinct<Named extends { readonly name: string }>(all: readonly Named[]
 
 /** Parses the output of `rabbitmqctl export_definitions`. */
 export function definitionsOf(source: Source): Definitions {
-  const file = fieldsOf(source.definitions);
+  const file = objectIn(source.definitions);
   const [queues, own] = [listOf(file['queues']), listOf(file['exchanges'])];
   const vhosts = [
     ...new Set([DEFAULT_VHOST, ...listOf(file['vhosts']).map(nameOf), ...[...queues, ...own].map(vhostOf)]),

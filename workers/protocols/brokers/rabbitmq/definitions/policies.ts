@@ -2,9 +2,9 @@
  * Policies and operator policies of a definitions file (rabbitmq.com/docs/policies): arguments for all queues or
  * exchanges of a vhost whose names match a pattern.
  */
-import type { JsonObject } from '../../../../core/util/json.ts';
+import { objectIn, type JsonObject } from '../../../../core/util/json.ts';
 import { compilePattern, type Pattern } from '../../../../core/util/pattern.ts';
-import { fieldsOf, listOf, nameOf, textOf, vhostOf } from './file.ts';
+import { listOf, nameOf, textOf, vhostOf } from './file.ts';
 import { isForeign, type QueueType } from './keys.ts';
 
 export type Policy = {
@@ -45,13 +45,13 @@ export function policiesOf(file: JsonObject, names: readonly string[]): readonly
       pattern,
       appliesTo: textOf(fields['apply-to']) ?? 'all',
       priority: typeof priority === 'number' ? priority : 0,
-      definition: fieldsOf(fields['definition']),
+      definition: objectIn(fields['definition']),
     };
   };
   const operators = listOf(file['parameters']).filter(isOperatorPolicy);
   return [
     ...listOf(file['policies']).map((entry) => policyOf(entry, entry, false)),
-    ...operators.map((entry) => policyOf(entry, fieldsOf(entry['value']), true)),
+    ...operators.map((entry) => policyOf(entry, objectIn(entry['value']), true)),
   ];
 }
 

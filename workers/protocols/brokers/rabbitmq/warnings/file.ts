@@ -1,9 +1,9 @@
 /** Warnings about entries of a definitions file that RabbitMQ would refuse or skip, or that are not simulated. */
-import { isObject, type Json, type JsonObject } from '../../../../core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../../core/util/json.ts';
 import { shown } from '../../../../core/util/shown.ts';
 import { limitsOf } from '../broker/limits.ts';
 import { exchangeTypes, typeOf, type Definitions } from '../definitions/definitions.ts';
-import { fieldsOf, listOf, nameOf, textOf, vhostOf } from '../definitions/file.ts';
+import { listOf, nameOf, textOf, vhostOf } from '../definitions/file.ts';
 import { isForeign, keyOf } from '../definitions/keys.ts';
 import { qualified } from '../definitions/names.ts';
 import { foreignKeyOf, isOperatorPolicy, matches, policiesOf, type Policy } from '../definitions/policies.ts';
@@ -34,7 +34,7 @@ function ofFields(file: Json): readonly Finding[] {
 }
 
 function ofQueue(config: Config, declared: JsonObject): readonly Finding[] {
-  const [where, type, says] = [placeOf(declared), typeOf(config, declared), fieldsOf(declared['arguments'])];
+  const [where, type, says] = [placeOf(declared), typeOf(config, declared), objectIn(declared['arguments'])];
   const ofArguments = entriesOf(says).flatMap(([name, value]) => {
     const key = name.startsWith('x-') ? keyOf(name.slice(2)) : undefined;
     if (!key) return findingIf(true, 'unsimulated', name, where);
@@ -68,7 +68,7 @@ function ofExchange(declared: JsonObject): readonly Finding[] {
   return [
     ...findingIf(!exchangeTypes.includes(type), 'unsimulated', said('type', type), where),
     ...findingIf(declared['auto_delete'] === true, 'unsimulated', 'auto_delete', where),
-    ...entriesOf(fieldsOf(declared['arguments'])).flatMap(([name]) =>
+    ...entriesOf(objectIn(declared['arguments'])).flatMap(([name]) =>
       findingIf(name !== 'alternate-exchange', 'unsimulated', name, where),
     ),
   ];
@@ -147,7 +147,7 @@ function ofReferences(config: Config, { queues, exchanges, bindings }: Definitio
 }
 
 export function findingsInFile(config: Config, definitions: Definitions): readonly Finding[] {
-  const file = fieldsOf(config.definitions);
+  const file = objectIn(config.definitions);
   const queues = listOf(file['queues']);
   const policies = policiesOf(file, [...queues, ...listOf(file['exchanges'])].map(nameOf));
   const expiring = definitions.queues.filter(

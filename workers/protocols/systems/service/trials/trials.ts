@@ -1,9 +1,8 @@
 /** How a search for weak spots slows a part down, and starts a system warm. */
-import { objectIn } from '../../../../core/model/recorded.ts';
 import { SECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { PilotRun, Start, Trials } from '../../../../core/model/trials.ts';
-import type { JsonObject } from '../../../../core/util/json.ts';
+import { objectIn, type JsonObject } from '../../../../core/util/json.ts';
 import { countFirst } from '../../../shared/requests/autoscaler.ts';
 import { configsOf } from '../../../shared/scenarios/configs.ts';
 import { CACHE_GET } from '../cache.ts';
