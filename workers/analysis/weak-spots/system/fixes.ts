@@ -203,7 +203,7 @@ function describeEdit(before: Scenario, after: Scenario) {
   const linesOf = (text: string): string => `${normalised(text).trimEnd()}\n`;
   const options = { context: 0, ignoreWhitespace: true };
   const { hunks } = structuredPatch('', '', linesOf(writeShort(before.source!)), linesOf(design), '', '', options);
-  const diff = hunks.flatMap(({ oldStart, lines }) => [` line ${oldStart}`, ...lines]);
+  const diff = hunks.flatMap(({ oldStart, lines }) => [`@@ line ${oldStart}`, ...lines]);
   return { design, diff };
 }
 
