@@ -68,8 +68,7 @@ function listStates({ opening, events }: EventChunk): Item[] {
     const fault = effects.find((effect) => effect.kind === 'node');
     if (fault) return itemOf(fault.node, translate(fault.up ? 'stage-view.up' : 'stage-view.down'), 'byhand');
     const pause = effects.find((effect) => effect.kind === 'paused');
-    if (pause)
-      return itemOf(pause.node, translate(pause.paused ? 'stage-view.paused' : 'stage-view.resumed'), 'byhand');
+    if (pause) return itemOf(pause.node, translate(`stage-view.${pause.paused ? 'paused' : 'resumed'}`), 'byhand');
     if (node === null || process === null || !view) return [];
     const [label, before] = [describeState({ process, view }), latest.get(`${process} ${node}`)];
     if (label !== '') latest.set(`${process} ${node}`, label);
