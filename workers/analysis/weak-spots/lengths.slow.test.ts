@@ -58,6 +58,13 @@ test('a failover that ends just before the repair has mended the outage, and a d
   expect(search(quick, 'crash', 'api-1', 5 * SECOND).mendsItself).toBe(false);
 });
 
+test('an outage that a failover ends too late for a sparse group to prove it is not said to last until the repair', () => {
+  const sparse = design('calls: db', 'db: { is: database, count: 2, failover: 4s }', 4);
+  const { words, outageMs, mendsItself } = search(sparse, 'crash', 'db-1', 5 * SECOND);
+  expect([outageMs > 0, outageMs < 4500, mendsItself]).toEqual([true, true, false]);
+  expect(words).not.toContain('repair');
+});
+
 test('a failure outlasts the failover that it sets off, and one that sets none off keeps its 5 s', () => {
   expect(search(STANDBY, 'crash', 'db-1')).toMatchObject({ forMs: 45_000, mendsItself: true });
   expect(search(STANDBY, 'crash', 'api')).toMatchObject({ forMs: 5000, mendsItself: false });

@@ -146,7 +146,7 @@ export type Spot = Failure & {
   readonly harmed?: number;
   /** The messages that a consumer has handled again, in the whole run. */
   readonly handledAgain?: number;
-  /** The outage is over before the repair. */
+  /** The run is healthy again before the repair. */
   readonly mendsItself?: boolean;
   /** Beyond those of the run without the failure. */
   readonly writesRepeated?: number;

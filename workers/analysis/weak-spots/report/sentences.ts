@@ -133,8 +133,7 @@ export class Sentences {
     if (recoversAfterMs >= AT_ONCE_MS) {
       return [this.#text('spots.effect.recovers', { time: formatTime(recoversAfterMs) })];
     }
-    if (mendsItself === undefined || outageMs === 0) return [];
-    return [this.#text(mendsItself ? 'spots.effect.mends' : 'spots.effect.waits')];
+    return mendsItself && outageMs > 0 ? [this.#text('spots.effect.mends')] : [];
   }
 
   /** Says what `reliability` is judged by, since `run` counts late work as done. */

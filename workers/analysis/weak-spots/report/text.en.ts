@@ -44,7 +44,6 @@ export const texts = {
   'spots.effect.recovers': 'recovers {time} after the repair',
   'spots.effect.lasts': 'has not recovered {time} after the repair',
   'spots.effect.mends': 'recovers by itself',
-  'spots.effect.waits': 'lasts until the repair',
   'spots.effect.short': 'the trial ends before the design has reacted, which takes {time}',
   'spots.effect.saturated': '{node} is saturated, which may do harm later',
   'spots.effect.extent': '{count} {work} harmed in all, with {time} of outage',

@@ -43,7 +43,6 @@ export const texts = {
   'spots.effect.recovers': '修复后 {time} 恢复',
   'spots.effect.lasts': '修复后 {time} 仍未恢复',
   'spots.effect.mends': '能自行恢复',
-  'spots.effect.waits': '修复后才恢复',
   'spots.effect.short': '系统需要 {time} 才能反应完毕，试验时间不够长',
   'spots.effect.saturated': '{node} 已接近满载，时间一长可能出问题',
   'spots.effect.extent': '共影响 {count} 个{work}，服务中断 {time}',
