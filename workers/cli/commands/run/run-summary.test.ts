@@ -26,6 +26,21 @@ until: 8s`;
   expect(out.match(/^Cause: \w+ \w+ down/gm)).toEqual(['Cause: search was down', 'Cause: admin is down']);
 });
 
+test('a crash after an overload of the same part is a cause of its own, with its own failures', async () => {
+  const system = `
+parts:
+  users: { is: clients, rate: 200/s, calls: api, timeout: 1s }
+  api: { is: service, count: 2, workers: 2, work: 35ms }
+events: [{ at: 4s, configure: users, set: { rate: 20/s } }, { at: 12s, crash: api-1 }]
+until: 16s`;
+  const { out } = await say(['run', temporaryFile('system.yaml', system)]);
+  const failed = /^Outage .*?(\d+) failed/m.exec(out)![1];
+  expect(out.match(/^Cause: .*/gm)).toEqual([
+    `Cause: a backlog at api, with ${failed} failures there.`,
+    'Cause: api-1 is down.',
+  ]);
+});
+
 test('a slow link is a further cause, and a dead cache that fails no request is none', async () => {
   const system = `
 parts:

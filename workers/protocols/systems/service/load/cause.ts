@@ -19,6 +19,10 @@ const STANDS_OUT = 0.75;
 
 const OF_OVERLOAD: readonly Charge['reason'][] = ['waiting', 'refusing', 'slow'];
 
+/** A stopped instance and a queue at the same part are two causes. */
+const isOfStop = ({ reason }: { readonly reason: string }): boolean =>
+  ['down', 'was-down', 'paused', 'was-paused'].includes(reason);
+
 const sum = (charges: readonly Charge[], of: (charge: Charge) => number = weigh): number =>
   charges.reduce((total, each) => total + of(each), 0);
 const weigh = ({ time, failed }: Charge): Nanoseconds => time + failed * FAILURE_WEIGHT;
@@ -39,7 +43,7 @@ type Ranked = {
 /** Ranks the places where requests were held up, the worst first. Runs and the trials of weak spots both use this. */
 export function rankPlaces(all: readonly Charge[]): readonly Ranked[] {
   const unusual = all.filter((charge) => charge.reason !== 'usual' && weigh(charge) > 0);
-  return rank(unusual, ({ part, caller }) => `${part} ${caller === null}`).map((charges) => {
+  return rank(unusual, (each) => `${each.part} ${each.caller === null} ${isOfStop(each)}`).map((charges) => {
     const [largest = []] = rank(charges, ({ node, caller }) => `${node} ${caller}`);
     const standsOut = sum(largest) >= STANDS_OUT * sum(charges);
     const named = standsOut ? largest : charges;
@@ -214,6 +218,7 @@ export function listCauses(holdUps: readonly Bottleneck[], { first, last, query 
   // The recent cause stands beside the strip, which is healthy while all work is on time.
   if (query.period === 'recent' && !hasOutage && overdue === 0 && recent.onTime === 1) return [];
   const harmful = holdUps.filter((holdUp) => hasOutage || holdUp.failed > 0 || !isQueue(holdUp));
-  const distinct = harmful.filter((holdUp) => harmful.find(({ name }) => name === holdUp.name) === holdUp);
+  const keyOf = (holdUp: Bottleneck): string => `${holdUp.name} ${isOfStop(holdUp.missing ?? holdUp)}`;
+  const distinct = harmful.filter((holdUp) => harmful.find((first) => keyOf(first) === keyOf(holdUp)) === holdUp);
   return distinct.filter(({ failed }, at) => at === 0 || failed >= ALARM);
 }
