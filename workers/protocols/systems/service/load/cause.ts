@@ -219,6 +219,6 @@ export function listCauses(holdUps: readonly Bottleneck[], { first, last, query 
   if (query.period === 'recent' && !hasOutage && overdue === 0 && recent.onTime === 1) return [];
   const harmful = holdUps.filter((holdUp) => hasOutage || holdUp.failed > 0 || !isQueue(holdUp));
   const keyOf = (holdUp: Bottleneck): string => `${holdUp.name} ${isOfStop(holdUp.missing ?? holdUp)}`;
-  const distinct = harmful.filter((holdUp) => harmful.find((first) => keyOf(first) === keyOf(holdUp)) === holdUp);
+  const distinct = harmful.filter((holdUp) => harmful.find((each) => keyOf(each) === keyOf(holdUp)) === holdUp);
   return distinct.filter(({ failed }, at) => at === 0 || failed >= ALARM);
 }
