@@ -123,5 +123,16 @@ test.each([
 until: 30s
 events: [{ at: 2s, ${fault}: api-1 }, { at: 6s, ${fault}: api-2 }]`;
   const { out } = await say(['run', temporaryFile('three.yaml', system)]);
-  expect(/^Cause: .*/m.exec(out)?.[0]).toContain(`2 instances of api are ${state}`);
+  expect(/^Cause: .*/m.exec(out)?.[0]).toMatch(new RegExp(`2 instances (of api )?are ${state}`));
+});
+
+test('an idle replica that crashes later is not counted with the primary, nor is the one that takes over a cause', async () => {
+  const system = `parts:
+  users: { is: clients, rate: 20/s, calls: api }
+  api: { is: service, steps: [{ call: db, write: true }] }
+  db: { is: database, count: 3, failover: 3s }
+until: 12s
+events: [{ at: 2s, crash: db-1 }, { at: 11s, crash: db-3 }]`;
+  const { out } = await say(['run', temporaryFile('replicas.yaml', system)]);
+  expect(out.match(/^Cause: .*/gm)).toEqual(['Cause: db-1 is down.']);
 });

@@ -64,9 +64,13 @@ export type Bottleneck = {
   readonly utilisation?: number;
   /** The instance, if one of several accounts for most of the waiting and failures, or is stopped while others run. */
   readonly instance?: string;
-  /** Of an overloaded part: an instance that is stopped, or a cut link to one. */
-  readonly missing?: { readonly name: string; readonly reason: 'down' | 'paused' | 'unreachable' };
-  /** How many instances are stopped like the named one, if there are several. */
+  /** Of an overloaded part: an instance that is stopped, or a cut link to one, and the `count` of its like. */
+  readonly missing?: {
+    readonly name: string;
+    readonly reason: 'down' | 'paused' | 'unreachable';
+    readonly count: number;
+  };
+  /** The number of stopped instances that share the harm, if none of them stands out. */
   readonly stopped?: number;
 };
 

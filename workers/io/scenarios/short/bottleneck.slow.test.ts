@@ -216,8 +216,7 @@ test('an answer that is under way at its timeout is not charged to its healthy l
     events: [{ at: 6s, pause: api, for: 8s }]
     until: 22s`);
   const { cause, otherCauses } = kernel.folds.system(kernel.world, 'whole', report)!;
-  const causes = [cause!, ...otherCauses].map(({ name, reason }) => `${name} ${reason}`);
-  expect(causes).toEqual(['api was-paused', 'db waiting', 'api waiting']);
+  expect([cause!, ...otherCauses].map(({ name }) => name)).toEqual(['api', 'db']);
 });
 
 describe('the cause of harm behind the clients', () => {

@@ -19,10 +19,6 @@ const STANDS_OUT = 0.75;
 
 const OF_OVERLOAD: readonly Charge['reason'][] = ['waiting', 'refusing', 'slow'];
 
-/** A stopped instance and a queue at the same part are two causes. */
-const isOfStop = ({ reason }: { readonly reason: string }): boolean =>
-  ['down', 'was-down', 'paused', 'was-paused'].includes(reason);
-
 const sum = (charges: readonly Charge[], of: (charge: Charge) => number = weigh): number =>
   charges.reduce((total, each) => total + of(each), 0);
 const weigh = ({ time, failed }: Charge): Nanoseconds => time + failed * FAILURE_WEIGHT;
@@ -43,7 +39,7 @@ type Ranked = {
 /** Ranks the places where requests were held up, the worst first. Runs and the trials of weak spots both use this. */
 export function rankPlaces(all: readonly Charge[]): readonly Ranked[] {
   const unusual = all.filter((charge) => charge.reason !== 'usual' && weigh(charge) > 0);
-  return rank(unusual, (each) => `${each.part} ${each.caller === null} ${isOfStop(each)}`).map((charges) => {
+  return rank(unusual, ({ part, caller }) => `${part} ${caller === null}`).map((charges) => {
     const [largest = []] = rank(charges, ({ node, caller }) => `${node} ${caller}`);
     const standsOut = sum(largest) >= STANDS_OUT * sum(charges);
     const named = standsOut ? largest : charges;
@@ -123,24 +119,32 @@ function findMissing(place: Charge, parts: readonly Part[], period: Period, loca
   const isOverloaded = OF_OVERLOAD.includes(reason) && countWaiting(part, worldView, () => report) > 0;
   if (!sharesRequests || !isOverloaded || hasFaultBetween(faults, since, time)) return undefined;
   const wanted = part.nodes.filter((node) => !locator.isOnStandby(node));
-  const [stopped] = wanted.flatMap((node) => locator.stopped(node) ?? []);
-  if (stopped) return { name: stopped.node, reason: stopped.reason === 'down' ? 'down' : 'paused' };
+  const stopped = wanted.flatMap((node) => locator.stopped(node) ?? []);
+  const alike = stopped.filter((each) => each.reason === stopped[0]!.reason);
+  if (alike[0]) {
+    return { name: alike[0].node, reason: alike[0].reason === 'down' ? 'down' : 'paused', count: alike.length };
+  }
   const cut = wanted.flatMap((node) => locator.cutLinks(node)).find(({ caller }) => caller === via.at(-1));
-  return cut && { name: findLink(cut, locator)!.id, reason: 'unreachable' };
+  return cut && { name: findLink(cut, locator)!.id, reason: 'unreachable', count: 1 };
 }
 
-function nameHoldUp(ranked: Ranked, parts: readonly Part[], { last, query }: Period, locator: Locator): Bottleneck {
+function findLeaderless({ node, reason }: Charge, { last, query }: Period, locator: Locator) {
+  const leaderlessUntil = query.leaderless.get(node) ?? -Infinity;
+  const hasCandidates = [...query.leaderless].some(([server, until]) => until === Infinity && !locator.stopped(server));
+  if (leaderlessUntil === Infinity && hasCandidates) return 'leaderless';
+  // Calls from the time without a leader wait for their retries beyond its end.
+  const awaitsRetries = reason === 'slow' && leaderlessUntil + CALM > last.time;
+  return reason === 'leaderless' || awaitsRetries ? 'was-leaderless' : null;
+}
+
+function nameHoldUp(ranked: Ranked, parts: readonly Part[], period: Period, locator: Locator): Bottleneck {
   const { place, standsOut, failed } = ranked;
   const { part, node, caller, reason } = place;
   const found =
     caller === null ? ({ name: part, kind: 'part', failed, reason } as Bottleneck) : nameWay(ranked, locator);
   if (found.kind === 'link') return found;
-  const leaderlessUntil = query.leaderless.get(node) ?? -Infinity;
-  const hasCandidates = [...query.leaderless].some(([server, until]) => until === Infinity && !locator.stopped(server));
-  if (leaderlessUntil === Infinity && hasCandidates) return { ...found, reason: 'leaderless' };
-  // Calls from the time without a leader wait for their retries beyond its end.
-  const awaitsRetries = reason === 'slow' && leaderlessUntil + CALM > last.time;
-  if (reason === 'leaderless' || awaitsRetries) return { ...found, reason: 'was-leaderless' };
+  const leaderless = findLeaderless(place, period, locator);
+  if (leaderless) return { ...found, reason: leaderless };
   const nodes = parts.find(({ name }) => name === part)?.nodes ?? [];
   const isStopped = (instance: NodeId): boolean => locator.stopped(instance)?.reason === reason;
   const isPartlyStopped = isStopped(node) && nodes.some((other) => !isStopped(other) && !locator.isOnStandby(other));
@@ -148,20 +152,21 @@ function nameHoldUp(ranked: Ranked, parts: readonly Part[], { last, query }: Per
   // `parts` lacks the brokers, but a part's only node has the part's own name.
   const hasSeveral = hasStopped ? node !== part : nodes.length > 1;
   const isOneOfSeveral = isPartlyStopped || (standsOut && hasSeveral);
+  const stopped = new Set(ranked.charges.map((each) => each.node).filter(isStopped)).size;
   const hasRecovered = hasStopped && !isStopped(node);
   return {
     ...found,
     reason: hasRecovered ? `was-${reason}` : found.reason,
     ...(isOneOfSeveral && reason !== 'none-ready' && { instance: node }),
+    ...(isPartlyStopped && !standsOut && stopped > 1 && { stopped }),
   };
 }
 
-/** Counts the instances that are stopped like the named one, since each of them explains only a share of the harm. */
-function withStopped(holdUp: Bottleneck, parts: readonly Part[], locator: Locator): Bottleneck {
-  const { reason } = holdUp.missing ?? holdUp;
-  const { nodes = [] } = parts.find(({ name }) => name === holdUp.name) ?? {};
-  const stopped = nodes.filter((node) => locator.stopped(node)?.reason === reason && !locator.isOnStandby(node)).length;
-  return stopped > 1 && (holdUp.instance ?? holdUp.missing) ? { ...holdUp, stopped } : holdUp;
+/** An instance that is still stopped is a cause apart from an overload of its part that it does not explain. */
+function splitOffStopped(ranked: Ranked, locator: Locator): readonly Ranked[] {
+  if (!OF_OVERLOAD.includes(ranked.place.reason)) return [ranked];
+  const stopped = ranked.charges.filter(({ node, reason }) => locator.stopped(node)?.reason === reason);
+  return [ranked.charges.filter((charge) => !stopped.includes(charge)), stopped].flatMap(rankPlaces);
 }
 
 /**
@@ -202,9 +207,10 @@ export function listHoldUps(parts: readonly Part[], period: Period, locator: Loc
     ...listNotable([...ofRequests, ...ofBacklogs]),
     ...listNotable(charges.filter((charge) => !isAwaited(charge))),
   ];
-  return withOriginFirst(notable, period).map((ranked) => {
+  return withOriginFirst(notable, period).flatMap((ranked) => {
     const missing = findMissing(ranked.place, parts, period, locator);
-    return withStopped({ ...nameHoldUp(ranked, parts, period, locator), ...(missing && { missing }) }, parts, locator);
+    if (missing) return { ...nameHoldUp(ranked, parts, period, locator), missing };
+    return splitOffStopped(ranked, locator).map((each) => nameHoldUp(each, parts, period, locator));
   });
 }
 
@@ -218,7 +224,7 @@ export function listCauses(holdUps: readonly Bottleneck[], { first, last, query 
   // The recent cause stands beside the strip, which is healthy while all work is on time.
   if (query.period === 'recent' && !hasOutage && overdue === 0 && recent.onTime === 1) return [];
   const harmful = holdUps.filter((holdUp) => hasOutage || holdUp.failed > 0 || !isQueue(holdUp));
-  const keyOf = (holdUp: Bottleneck): string => `${holdUp.name} ${isOfStop(holdUp.missing ?? holdUp)}`;
+  const keyOf = ({ name, reason }: Bottleneck): string => `${name} ${reason === 'down' || reason === 'paused'}`;
   const distinct = harmful.filter((holdUp) => harmful.find((each) => keyOf(each) === keyOf(holdUp)) === holdUp);
   return distinct.filter(({ failed }, at) => at === 0 || failed >= ALARM);
 }

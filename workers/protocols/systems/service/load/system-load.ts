@@ -18,12 +18,11 @@ import { hasWorkers, listParts, measureFlows, measurePart, measureRegions } from
 
 export function describeBottleneck(role: 'cause' | 'limit', bottleneck: Bottleneck, period: SystemQuery['period']) {
   const { name, instance, kind, reason, utilisation = 0, missing, stopped } = bottleneck;
-  if (stopped && role === 'cause') {
-    return { key: `service.cause.instances.${missing?.reason ?? reason}`, args: { part: name, stopped } };
-  }
   if (missing && role === 'cause') {
-    return { key: `service.cause.missing.${missing.reason}`, args: { part: name, missing: missing.name } };
+    const key = `service.cause.${missing.count > 1 ? 'several-missing' : 'missing'}.${missing.reason}`;
+    return { key, args: { part: name, missing: missing.name, stopped: missing.count } };
   }
+  if (stopped && role === 'cause') return { key: `service.cause.instances.${reason}`, args: { part: name, stopped } };
   // The cards show the recent utilisation, and a second percentage would seem to contradict them.
   const omitsPercent = reason === 'busy' && period === 'recent';
   const key = `service.${role}.${kind}.${omitsPercent ? 'closest' : reason}`;

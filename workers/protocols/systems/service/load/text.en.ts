@@ -18,6 +18,8 @@ export const texts = {
   'service.cause.part.slow': 'Cause: <b>{part}</b> took too long',
   'service.cause.instances.down': 'Cause: {stopped} instances of <b>{part}</b> are down',
   'service.cause.instances.paused': 'Cause: {stopped} instances of <b>{part}</b> are paused',
+  'service.cause.several-missing.down': 'Cause: {stopped} instances are down, and <b>{part}</b> is overloaded',
+  'service.cause.several-missing.paused': 'Cause: {stopped} instances are paused, and <b>{part}</b> is overloaded',
   'service.cause.missing.down': 'Cause: <b>{missing}</b> is down, and {part} is overloaded',
   'service.cause.missing.paused': 'Cause: <b>{missing}</b> is paused, and {part} is overloaded',
   'service.cause.missing.unreachable': 'Cause: the link <b>{missing}</b> is cut, and {part} is overloaded',

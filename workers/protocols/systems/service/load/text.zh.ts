@@ -17,6 +17,8 @@ export const texts = {
   'service.cause.part.slow': '原因：<b>{part}</b> 耗时过长',
   'service.cause.instances.down': '原因：<b>{part}</b> 有 {stopped} 个实例宕机',
   'service.cause.instances.paused': '原因：<b>{part}</b> 有 {stopped} 个实例暂停',
+  'service.cause.several-missing.down': '原因：{stopped} 个实例宕机，<b>{part}</b> 过载',
+  'service.cause.several-missing.paused': '原因：{stopped} 个实例暂停，<b>{part}</b> 过载',
   'service.cause.missing.down': '原因：<b>{missing}</b> 已宕机，{part} 过载',
   'service.cause.missing.paused': '原因：<b>{missing}</b> 已暂停，{part} 过载',
   'service.cause.missing.unreachable': '原因：链路 <b>{missing}</b> 已断开，{part} 过载',
