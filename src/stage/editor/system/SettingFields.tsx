@@ -8,12 +8,12 @@ import {
   type Shape,
 } from '../../../../workers/core/model/setting.ts';
 import { writeDuration } from '../../../../workers/core/model/time.ts';
-import type { Json, JsonObject } from '../../../../workers/core/util/json.ts';
+import { objectIn, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { translate, useText } from '../../../base/i18n/text.ts';
 import { IconButton } from '../../../base/ui/IconButton.tsx';
 import type { ParseResult } from '../../../base/ui/TypedField.tsx';
-import { freeName, listOf, objectOf, withValue } from './document.ts';
+import { freeName, listOf, withValue } from './document.ts';
 import { choiceLabel, settingName } from './names.ts';
 import { isRange, shownValue, typedValue } from './values.ts';
 import { SettingInput } from '../../../base/ui/SettingInput.tsx';
@@ -103,7 +103,7 @@ function Field({ shape, id, name, value, change }: FieldProps<Range>): ReactNode
 /** A list of named things, such as topics, or queues with their bindings. */
 function Items({ shape, id, name, value, change }: FieldProps<{ readonly fields: Fields }>): ReactNode {
   const text = useText();
-  const items = listOf(value).map(objectOf);
+  const items = listOf(value).map(objectIn);
   const nameOf = (item: JsonObject): string => shownValue({ type: 'text' }, 'name', item['name']);
   const added = { name: freeName(id.replace(/s$/, ''), (each) => items.some((item) => nameOf(item) === each)) };
   return (

@@ -2,12 +2,12 @@
 import { use, type ReactNode } from 'react';
 import type { Declarations } from '../../../../workers/service/contract.ts';
 import { readQuantity } from '../../../../workers/core/model/units.ts';
-import { isObject, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import { IconButton } from '../../../base/ui/IconButton.tsx';
 import { OpenMenuContext } from '../../../base/ui/open-menu.ts';
 import { TypedField, type ParseResult } from '../../../base/ui/TypedField.tsx';
-import { listOf, objectOf, withValue } from './document.ts';
+import { listOf, withValue } from './document.ts';
 import { SettingFields, type Change } from './SettingFields.tsx';
 import { countRequests, shownValue } from './values.ts';
 import { Switch } from '../../../base/ui/Switch.tsx';
@@ -43,7 +43,7 @@ const time = { type: 'duration', optional: true } as const;
 
 export function WorkFields({ shape, value, change, whose }: Props): ReactNode {
   const text = useText();
-  const given = objectOf(value);
+  const given = objectIn(value);
   const buckets = ['histogram', 'cumulative'].find((key) => key in given);
   const form = buckets ? 'histogram' : isObject(value) ? 'percentiles' : 'mean';
   const typical = shownValue(shape, 'work', isObject(value) ? given['p50'] : value);
@@ -70,7 +70,7 @@ export function WorkFields({ shape, value, change, whose }: Props): ReactNode {
       {buckets ? (
         <Buckets
           name={named(text('system.work.buckets'))}
-          value={objectOf(given[buckets])}
+          value={objectIn(given[buckets])}
           change={(inner) => change({ [buckets]: inner })}
         />
       ) : null}
@@ -111,7 +111,7 @@ const POINTS_APART = 10e9;
 
 export function RateFields({ shape, value, change }: Props): ReactNode {
   const text = useText();
-  const points = Array.isArray(value) ? listOf(value).map(objectOf) : null;
+  const points = Array.isArray(value) ? listOf(value).map(objectIn) : null;
   const rate = shownValue(shape, 'rate', points ? points.at(-1)?.['rate'] : value);
   const lastAt = readQuantity(shownValue(time, 'at', points?.at(-1)?.['at']), 'duration') ?? 0;
   const next = { at: shownValue(time, 'at', lastAt + POINTS_APART), rate };

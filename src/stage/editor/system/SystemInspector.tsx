@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { Declarations, KindOfPart, ShortForm } from '../../../../workers/service/contract.ts';
 import { linkSettings } from '../../../../workers/core/model/parameter.ts';
 import { defaultsOf } from '../../../../workers/core/model/setting.ts';
-import type { Json, JsonObject } from '../../../../workers/core/util/json.ts';
+import { objectIn, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { useLanguage, useText } from '../../../base/i18n/text.ts';
 import { IconButton } from '../../../base/ui/IconButton.tsx';
@@ -17,7 +17,6 @@ import {
   isTaken,
   kindOf,
   listOf,
-  objectOf,
   partsOf,
   regionsOf,
   regionsOfPart,
@@ -291,7 +290,7 @@ function SystemSections({ editing, form: { document } }: Props): ReactNode {
     until: { type: 'duration', default: scenario.horizon, minimum: 1 },
     seed: { type: 'integer', default: scenario.seed, minimum: 0 },
   };
-  const links = objectOf(document['links']);
+  const links = objectIn(document['links']);
   const ofLinks = (title: string, path: readonly string[], values: JsonObject): ReactNode => (
     <Section title={title} aside={text('system.links.one-way')}>
       <SettingFields
@@ -314,8 +313,8 @@ function SystemSections({ editing, form: { document } }: Props): ReactNode {
       </Section>
       {hasRegions ? (
         <>
-          {ofLinks(text('system.links.within'), ['within'], { ...links, ...objectOf(links['within']) })}
-          {ofLinks(text('system.links.between'), ['between'], { ...links, ...objectOf(links['between']) })}
+          {ofLinks(text('system.links.within'), ['within'], { ...links, ...objectIn(links['within']) })}
+          {ofLinks(text('system.links.between'), ['between'], { ...links, ...objectIn(links['between']) })}
         </>
       ) : (
         ofLinks(text('system.links'), [], links)

@@ -2,7 +2,7 @@
 import type { Call } from '../../../../workers/analysis/diagram/layout.ts';
 import type { KindOfPart, PartsByNode } from '../../../../workers/service/contract.ts';
 import { canonicalText, isSameJson } from '../../../../workers/core/util/canonical.ts';
-import { isObject, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
+import { isObject, objectIn, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { lookUp } from '../../../../workers/core/util/names.ts';
 import { changeEndsInSteps, hasEndsInSteps, listEndsInSteps, withEndpoints } from './steps.ts';
 
@@ -19,8 +19,6 @@ type ChangeNames = (names: readonly string[]) => readonly string[];
 /** The default one-way latency between regions. */
 const BETWEEN_REGIONS = '40ms';
 
-export const objectOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
-
 export function listOf(value: Json | undefined): readonly Json[] {
   return Array.isArray(value) ? value : value === undefined || value === null ? [] : [value];
 }
@@ -34,14 +32,14 @@ const toShortList = (items: readonly Json[], replaced: Json | undefined): Json |
 
 /** The object with a value at a path of keys; undefined removes the value. */
 export function withValue(object: JsonObject, [key = '', ...rest]: readonly string[], value?: Json): JsonObject {
-  const inner = rest.length === 0 ? value : withValue(objectOf(object[key]), rest, value);
+  const inner = rest.length === 0 ? value : withValue(objectIn(object[key]), rest, value);
   if (inner !== undefined) return { ...object, [key]: inner };
   return Object.fromEntries(Object.entries(object).filter(([other]) => other !== key));
 }
 
 export function partsOf(document: JsonObject): ReadonlyMap<string, JsonObject> {
-  const entries = Object.entries(objectOf(document['parts']));
-  return new Map(entries.map(([name, part]) => [name, typeof part === 'string' ? { is: part } : objectOf(part)]));
+  const entries = Object.entries(objectIn(document['parts']));
+  return new Map(entries.map(([name, part]) => [name, typeof part === 'string' ? { is: part } : objectIn(part)]));
 }
 
 export function kindOf(document: JsonObject, name: string, kinds: Kinds): KindOfPart | undefined {
@@ -181,13 +179,13 @@ export function connectAsMeant(
 
 export function regionsOf(document: JsonObject): readonly string[] {
   const named = [...partsOf(document).values()].flatMap((part) => namesOf(part['region']));
-  return [...new Set([...Object.keys(objectOf(document['regions'])), ...named])];
+  return [...new Set([...Object.keys(objectIn(document['regions'])), ...named])];
 }
 
 export function regionsOfPart(document: JsonObject, name: string): readonly string[] {
   const own = namesOf(partsOf(document).get(name)?.['region']);
   return regionsOf(document).filter(
-    (region) => own.includes(region) || namesOf(objectOf(document['regions'])[region]).includes(name),
+    (region) => own.includes(region) || namesOf(objectIn(document['regions'])[region]).includes(name),
   );
 }
 
@@ -203,7 +201,7 @@ export function freeName(stem: string, isUsed: (name: string) => boolean): strin
 
 /** The document with each region's list of members changed. */
 function withMembers(document: JsonObject, change: ChangeNames): JsonObject {
-  return Object.entries(objectOf(document['regions'])).reduce(
+  return Object.entries(objectIn(document['regions'])).reduce(
     (changed, [region, members]) =>
       typeof members === 'number' || isSameJson(change(namesOf(members)), namesOf(members))
         ? changed
@@ -250,7 +248,7 @@ export function withoutStaleAccepted(before: JsonObject, after: JsonObject, { ki
 }
 
 function declareRegion(document: JsonObject, region: string): JsonObject {
-  return withValue(document, ['regions', region], objectOf(document['regions'])[region] ?? []);
+  return withValue(document, ['regions', region], objectIn(document['regions'])[region] ?? []);
 }
 
 export function inRegions(document: JsonObject, name: string, regions: readonly string[], known: Known): JsonObject {
@@ -263,7 +261,7 @@ export function inRegions(document: JsonObject, name: string, regions: readonly 
 
 export function withRegion(document: JsonObject, name: string): JsonObject {
   const all = [...regionsOf(document), name].reduce(declareRegion, document);
-  const hasLatency = 'between' in objectOf(document['links']) || 'latency' in objectOf(document['links']);
+  const hasLatency = 'between' in objectIn(document['links']) || 'latency' in objectIn(document['links']);
   return hasLatency || regionsOf(all).length < 2 ? all : withLinkValue(all, ['between', 'latency'], BETWEEN_REGIONS);
 }
 
@@ -273,7 +271,7 @@ export function withLinkValue(document: JsonObject, path: readonly string[], val
     ? { pairs: links }
     : typeof links === 'string'
       ? { shape: links }
-      : objectOf(links);
+      : objectIn(links);
   return { ...document, links: withValue(given, path, value) };
 }
 
@@ -357,7 +355,7 @@ function withMentions(document: JsonObject, source: JsonObject, names: readonly 
   const accepted = listOf(filterAccepted(source, known.parts, isRestored));
   const all = [...listOf(document['accept']), ...accepted];
   const isAsInSource = isSameJson(all.map(canonicalText).sort(), listOf(source['accept']).map(canonicalText).sort());
-  const positions = Object.entries(objectOf(source['positions'])).filter(([card]) => names.includes(partOfEnd(card)));
+  const positions = Object.entries(objectIn(source['positions'])).filter(([card]) => names.includes(partOfEnd(card)));
   return {
     ...positions.reduce((changed, [card, position]) => withValue(changed, ['positions', card], position), document),
     ...(accepted.length > 0 && { accept: (isAsInSource && source['accept']) || all }),
@@ -383,7 +381,7 @@ export function withCopies(
   const cut = [...copies.keys()].filter((name) => copies.get(name) === name);
   const restored = withMentions(withArrowsTo(document, source, cut, known), source, cut, known);
   return [...copies].reduce((before, [name, copy]) => {
-    const part = objectOf(source['parts'])[name];
+    const part = objectIn(source['parts'])[name];
     if (!part) return withRegion(before, copy);
     const linked = Object.keys(kindOf(source, name, known.kinds)?.arrows ?? {}).reduce(
       (changed, kind) => withEnds(changed, { part: copy, kind }, (ends) => ends.flatMap(follow)),

@@ -1,8 +1,8 @@
 /** Converts the values of settings between form fields and the short form. */
 import type { Range, Shape } from '../../../../workers/core/model/setting.ts';
 import { quantityOf, readQuantity, writeQuantity } from '../../../../workers/core/model/units.ts';
-import { isObject, type Json } from '../../../../workers/core/util/json.ts';
-import { listOf, objectOf } from './document.ts';
+import { isObject, objectIn, type Json } from '../../../../workers/core/util/json.ts';
+import { listOf } from './document.ts';
 
 export const isRange = (shape: Shape): shape is Range => !['object', 'variant', 'json'].includes(shape.type);
 
@@ -38,7 +38,7 @@ export function summariseValue(
     return shape.type === 'trace' ? String(countRequests(given)) : shownValue(shape, key, given);
   }
   const rates = listOf(given).map(
-    (point) => readQuantity(shownValue(shape, key, objectOf(point)['rate']), 'rate') ?? 0,
+    (point) => readQuantity(shownValue(shape, key, objectIn(point)['rate']), 'rate') ?? 0,
   );
   return `${Math.min(...rates)}–${Math.max(...rates)}/s`;
 }
