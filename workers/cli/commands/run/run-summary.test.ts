@@ -136,3 +136,31 @@ events: [{ at: 2s, crash: db-1 }, { at: 11s, crash: db-3 }]`;
   const { out } = await say(['run', temporaryFile('replicas.yaml', system)]);
   expect(out.match(/^Cause: .*/gm)).toEqual(['Cause: db-1 is down.']);
 });
+
+test('a crashed consumer is the cause at every moment, wherever the other one’s message is just then', async () => {
+  const system = `parts:
+  users: { is: clients, rate: 30/s, publishes: bus/events }
+  bus: { is: kafka }
+  sink: { is: service, count: 2, workers: 1, consumes: bus/events, work: 15ms, calls: store }
+  store: { is: database, work: 10ms }
+events: [{ at: 3s, crash: sink-2 }]`;
+  const file = temporaryFile('sink.yaml', system);
+  for (const until of ['8s', '8.2s', '8.4s', '8.6s', '8.8s', '9s']) {
+    expect((await say(['run', file, '--until', until])).out).toMatch(/^Cause: sink-2 is down/m);
+  }
+});
+
+test('a call of the other consumer that is slow by chance does not displace a crashed consumer as the cause', async () => {
+  const system = `parts:
+  phones: { is: clients, rate: 30/s, calls: gate, timeout: 1s }
+  staff: { is: clients, users: 5, think: 1s, calls: report }
+  gate: { is: service, count: 2, work: 5ms, publishes: bus/events }
+  bus: { is: kafka }
+  sink: { is: service, count: 2, consumes: bus/events, work: 15ms, calls: store }
+  report: { is: service, work: 50ms, calls: store }
+  store: { is: database, connections: 4, work: 10ms }
+until: 40s
+events: [{ at: 10s, pause: store }, { at: 20s, resume: store }, { at: 25s, crash: sink-1 }]`;
+  const { out } = await say(['run', temporaryFile('sink.yaml', system), '--until', '32s']);
+  expect(out).toMatch(/^Cause: sink-1 is down/m);
+});

@@ -7,7 +7,7 @@ import { hasFaultBetween } from '../../../../core/model/work/outages.ts';
 import type { Span } from '../../../../core/model/work/score.ts';
 import { isWell } from '../../../../core/model/work/state.ts';
 import { tableGet } from '../../../../core/util/table.ts';
-import { FAILURE_WEIGHT, isQueue, isSameSite, OUTAGE_SHARE, type Charge } from './charges.ts';
+import { chargesInPeriod, FAILURE_WEIGHT, isQueue, isSameSite, OUTAGE_SHARE, type Charge } from './charges.ts';
 import type { Locator, RequestSite } from './locate.ts';
 import { countInPeriod, findConsumerGroup, workingInstances, type Part, type Period } from './parts.ts';
 
@@ -57,8 +57,20 @@ function chargePast(part: Part, group: Group, outage: Span, period: Period, loca
   return spread(queues, outage.from, OUTAGE_SHARE * length);
 }
 
+/** Puts stopped nodes before the places of the running jobs, and drops those that a job has only for the moment. */
+function withoutChance(held: readonly RequestSite[], from: Nanoseconds, period: Period, locator: Locator) {
+  const length = period.last.time - Math.max(from, period.first.time);
+  const isByChance = (place: RequestSite): boolean => {
+    if (place.via.length === 0) return isQueue(place) && meanBusy(place.node, locator) < SATURATED;
+    const sampled = chargesInPeriod(period).filter((charge) => isSameSite(place, charge));
+    return place.reason === 'slow' && sampled.reduce((sum, { time }) => sum + time, 0) < OUTAGE_SHARE * length;
+  };
+  const stopped = held.filter(({ node }) => locator.stopped(node));
+  return stopped.length === 0 ? held : [...stopped, ...held.filter((at) => !stopped.includes(at) && !isByChance(at))];
+}
+
 function chargeLasting(part: Part, group: Group, start: Nanoseconds, period: Period, locator: Locator) {
-  const held = locateBacklog(part, locator);
+  const held = withoutChance(locateBacklog(part, locator), start, period, locator);
   // Idle consumers show no place. After a fault, their messages may wait in a producer or for a rebalance.
   const isIdle = held.every((place) => isQueue(place) && place.via.length === 0 && !part.nodes.includes(place.node));
   // Consumers that catch up, with no further fault since, are not overloaded: they work off what the first has left.

@@ -7,10 +7,9 @@ import { hasFaultBetween, sumOutages, type RunOutage } from '../../../../core/mo
 import { CALM } from '../../../../core/model/work/recovery.ts';
 import { ALARM } from '../../../../core/model/work/score.ts';
 import { covers } from '../../../../core/model/work/state.ts';
-import { tableForEach, tableGet } from '../../../../core/util/table.ts';
 import { grouped, maxBy } from '../../../../core/util/list.ts';
 import { chargeBacklog } from './backlog.ts';
-import { FAILURE_WEIGHT, isQueue, OUTAGE_SHARE, type Charge } from './charges.ts';
+import { chargesInPeriod, FAILURE_WEIGHT, isQueue, OUTAGE_SHARE, type Charge } from './charges.ts';
 import type { Locator, RequestSite } from './locate.ts';
 import { countWaiting, findConsumerGroup, workingInstances, type Part, type Period } from './parts.ts';
 
@@ -47,15 +46,6 @@ export function rankPlaces(all: readonly Charge[]): readonly Ranked[] {
     const place = ofReason.reduce((worst, each) => (weigh(each) > weigh(worst) ? each : worst));
     return { place, charges, standsOut, failed: sum(named, ({ failed }) => failed) };
   });
-}
-
-export function chargesInPeriod({ first, last }: Pick<Period, 'first' | 'last'>): readonly Charge[] {
-  const charges: Charge[] = [];
-  tableForEach(last.charges, (now, key) => {
-    const { time = 0, failed = 0 } = tableGet(first.charges, key) ?? {};
-    charges.push({ ...now, time: now.time - time, failed: now.failed - failed });
-  });
-  return charges;
 }
 
 /** The period's charges, scaled so that a request that is stuck all through it weighs as much as a failed one. */

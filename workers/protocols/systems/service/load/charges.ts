@@ -5,7 +5,7 @@ import type { SystemTimes } from '../../../../core/model/presentation/system.ts'
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { grouped } from '../../../../core/util/list.ts';
 import { joinNames } from '../../../../core/util/names.ts';
-import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
+import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import { configOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
 import { FailureTracer, isFailure, type Causes } from './failures.ts';
@@ -69,6 +69,18 @@ function charge(byPlace: Table<Charge>, place: RequestSite, now: Nanoseconds, ti
     failed: before.failed + Number(time === null),
     failedAt: time === null ? now : before.failedAt,
   });
+}
+
+export function chargesInPeriod({
+  first,
+  last,
+}: Record<'first' | 'last', { readonly charges: Table<Charge> }>): readonly Charge[] {
+  const charges: Charge[] = [];
+  tableForEach(last.charges, (now, key) => {
+    const { time = 0, failed = 0 } = tableGet(first.charges, key) ?? {};
+    charges.push({ ...now, time: now.time - time, failed: now.failed - failed });
+  });
+  return charges;
 }
 
 export const isSameSite = (a: RequestSite, b: RequestSite | undefined): boolean =>

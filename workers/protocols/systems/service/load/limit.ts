@@ -8,7 +8,7 @@ import {
 } from '../../../../core/model/presentation/system.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { tableGet } from '../../../../core/util/table.ts';
-import { chargesInPeriod } from './cause.ts';
+import { chargesInPeriod } from './charges.ts';
 import { partName } from './locate.ts';
 import { measureFlows, shareOfPeriod, workingInstances, type Part, type Period } from './parts.ts';
 
