@@ -98,5 +98,5 @@ test('a pause has a row, and the vote request that waits at the paused server do
   await goTo(page, '1.13 s');
   const diagram = page.getByRole('figure', { name: 'Sequence diagram' });
   await expect(diagram.getByText('paused', { exact: true })).toBeVisible();
-  await expect(diagram.getByText(/^Vote request/).last()).toHaveText('Vote request, delayed');
+  await expect(diagram.getByText(/^Vote request/).last()).toHaveText('Vote request, held');
 });

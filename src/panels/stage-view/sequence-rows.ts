@@ -90,7 +90,7 @@ export function listItems(chunk: EventChunk, hidden?: readonly string[]): Item[]
     const name = messageLabel(message, process);
     // A row stands where its message ends, so an old message would seem new, and a dead node would seem to send.
     const outlivesSender = faults.some((fault) => fault.from === from && sent < fault.sent && fault.sent < ended);
-    const remark = outlivesSender ? 'sent-earlier' : held && 'delayed';
+    const remark = outlivesSender ? 'sent-earlier' : held && 'held';
     const label = remark ? translate(`stage-view.${remark}`, { label: name }) : name;
     const look = `k-${hue}`;
     return { packet, from, to, sent, ended, label, look, time: endedAt, isLost: lost !== null };

@@ -21,7 +21,7 @@ export const texts = {
   'stage-view.with': 'With the change',
   'stage-view.sample': 'A sample of {count} keys',
   'stage-view.sent-earlier': '{label}, sent earlier',
-  'stage-view.delayed': '{label}, delayed',
+  'stage-view.held': '{label}, held',
   'stage-view.omitted': '{count} hidden',
   'stage-view.down': 'down',
   'stage-view.up': 'restarts',

@@ -21,7 +21,7 @@ export const texts = {
   'stage-view.with': '改动后',
   'stage-view.sample': '抽样 {count} 个键',
   'stage-view.sent-earlier': '{label}，此前已发出',
-  'stage-view.delayed': '{label}，途中滞留',
+  'stage-view.held': '{label}，途中滞留',
   'stage-view.omitted': '略去 {count} 个',
   'stage-view.down': '宕机',
   'stage-view.up': '重启',
