@@ -34,18 +34,18 @@ export function readResult(runs: TwoRuns) {
       hasOverdue: overdue > 0,
     },
     // A period that reaches back before the change shows the figures and the cause of earlier actions.
-    hasTraffic: recent.offered > 0 && recent.period.from >= runs.from,
+    hasNewTraffic: recent.offered > 0 && recent.period.from >= runs.from,
   };
 }
 
 /** The end of the run and, if its traffic has ended, the earlier places that have traffic and the same result. */
 export function listResultPlaces(runs: TwoRuns, earlier: readonly ResultReading[]): EventPlace[] {
   const end = readResult(runs);
-  if (end.hasTraffic || runs.with.kernel.nextTime === null) return [end.place];
+  if (end.hasNewTraffic || runs.with.kernel.nextTime === null) return [end.place];
   const report = runs.with.report(runs.until);
   const { at } = findRecovery(report, runs.from);
   // A leader that is deposed and elected again is the result only from its last election on.
   const heldFrom = Math.max(at === Infinity ? 0 : at, report.headline.agreement?.since ?? 0);
-  const alike = earlier.filter(({ hasTraffic, shows }) => hasTraffic && isSameJson(shows, end.shows));
+  const alike = earlier.filter(({ hasNewTraffic, shows }) => hasNewTraffic && isSameJson(shows, end.shows));
   return [...alike.map(({ place }) => place).filter(({ time }) => time > heldFrom), end.place];
 }
