@@ -5,6 +5,7 @@
 import { splitIntoClusters } from './clusters.ts';
 import { LARGE_PARTS, type ChartFold, type ChartReading, type LargePart } from '../model/presentation/chart.ts';
 import type { SystemFold, SystemLoad, SystemTimes } from '../model/presentation/system.ts';
+import type { ConditionPeriod } from '../model/condition.ts';
 import type { TapeEvent } from '../model/event.ts';
 import type { HeadlineReading, HeadlineSubject, WorkCounts, WorkReport } from '../model/headline.ts';
 import { unavailableUntil } from '../model/work/account.ts';
@@ -19,6 +20,7 @@ import { tableValues } from '../util/table.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { createAccounts, headlineSubject, reportWork, type AccountFold } from './accounts.ts';
 import { Checks, haltAtMistake, violate } from './checks.ts';
+import { ConditionFold } from './conditions.ts';
 import { protocolsOf } from './protocols.ts';
 import { KernelWorldView, leadersOf } from './world-view.ts';
 import { delaysTable, trafficChart } from './traffic.ts';
@@ -43,6 +45,7 @@ export class Folds {
   readonly subject: HeadlineSubject;
   readonly #layerOf: (chart: ChartFold) => string;
   readonly #accounts: readonly AccountFold[];
+  readonly #conditions: readonly ConditionFold[];
   /** The protocol of each metric. */
   readonly #metricOwners: readonly ProtocolEntry[];
   readonly #system: (Reader & Pick<SystemFold, 'read'>) | undefined;
@@ -73,6 +76,9 @@ export class Folds {
     const entries = splitIntoClusters(scenario, protocolsOf(scenario, registry), setup.interventions);
     const measures = wanted === 'all' || wanted === 'metrics';
     this.#accounts = measures ? createAccounts(scenario, entries, () => this.#now!) : [];
+    this.#conditions = (measures ? entries : []).flatMap(({ conditions = [], protocol }) =>
+      conditions.map((finder) => new ConditionFold(finder, protocol.name, scenario, () => this.#now!.worldView)),
+    );
     this.subject = headlineSubject(scenario, entries);
     // A metric with `isFallback` is left out if a lower protocol has a metric of the same name.
     const measured = entries
@@ -101,7 +107,7 @@ export class Folds {
       step: (value, event, worldView) => system.step(value, event, worldView, this.#systemTimes),
     };
     // The charts come last, so that a kernel without them can continue from the state of one with them.
-    const readers: Reader[] = [this.metrics, this.#accounts, this.#system ?? [], this.charts].flat();
+    const readers: Reader[] = [this.metrics, this.#accounts, this.#conditions, this.#system ?? [], this.charts].flat();
     const findLead = ({ step, initial, on }: Reader): Reader =>
       readers.find((other) => other.step === step && other.initial === initial && other.on === on)!;
     this.#records = [...new Set(readers.map(findLead))];
@@ -135,7 +141,7 @@ export class Folds {
     this.#show(world, changesNode ? 'intervention' : kind, event, worldView);
     for (const effect of event.effects) {
       if (effect.kind === 'note') this.#show(world, effect.key, event, worldView);
-      else if (effect.kind === 'persist') this.#show(world, effect.kind, event, worldView);
+      else if (effect.kind === 'persist' || effect.kind === 'routes') this.#show(world, effect.kind, event, worldView);
     }
   }
 
@@ -253,6 +259,12 @@ export class Folds {
    */
   countsByWindow(world: World, time = world.time): readonly WorkCounts[] {
     return countByWindow(this.#countedGroups(world, time), this.subject.window, time);
+  }
+
+  /** The protocols' conditions so far, in the order of their starts; none if the run computes no metrics. */
+  conditions(world: World, time = world.time): ConditionPeriod[] {
+    const periods = this.#conditions.flatMap((fold) => fold.read(this.#recorded(world, fold), time));
+    return periods.sort((a, b) => a.event - b.event);
   }
 
   /** The load on each component of a modelled system over a period; null if the scenario models no such system. */

@@ -87,9 +87,9 @@ export type ReportViolation = (args: NoteArgs, more?: Circumstances) => void;
 
 /**
  * Selects events by their kind of input (`receive`) or by the key of a note. `persist` selects events that write to a
- * disk; `intervention` also selects the `exit` of a node that was stopped.
+ * disk, and `routes` those that install routes; `intervention` also selects the `exit` of a node that was stopped.
  */
-export type Trigger = Input['kind'] | 'persist' | NoteKey;
+export type Trigger = Input['kind'] | 'persist' | 'routes' | NoteKey;
 
 /**
  * A property of runs, checked by a reducer (`step`) over the events. The reducer's state is JSON, is saved in

@@ -2,6 +2,7 @@ import type { AnyMessageBytes, ProtocolBytes } from './bytes.ts';
 import type { ChartFold } from './presentation/chart.ts';
 import type { StepRecorderOf } from './presentation/steps.ts';
 import type { SystemFold } from './presentation/system.ts';
+import type { ConditionFinder } from './condition.ts';
 import type { NoteArgs } from './event.ts';
 import type { Family } from './presentation/family.ts';
 import type { Headline } from './headline.ts';
@@ -246,6 +247,8 @@ export interface ProtocolEntry {
   atLoad?(config: JsonObject, load: number): JsonObject | null;
   /** The sentence with which the answer to a change begins. */
   readonly result?: ResultTeller;
+  /** Why the protocol cannot serve, as far as its own state says. */
+  readonly conditions?: readonly ConditionFinder[];
   readonly trials?: Trials;
   /** For a system of services: the reducer that measures each component's load and finds the bottleneck. */
   readonly system?: SystemFold;
