@@ -6,13 +6,13 @@ import type { Figures } from '../figures.ts';
 import type { RunWatch } from './run-watch.ts';
 import type { TwoRuns } from './two-runs.ts';
 
-/** The work from the action on. `failed` includes the work that is overdue at the end. */
+/** The work from the action on. */
 function readWorkFigures(run: RunWatch, until: Nanoseconds): Figures {
   const { unit, resultMetrics } = run.kernel.folds.subject;
-  const { failed, overdue, done, delayP50Ms, delayP99Ms } = run.workSince(until);
+  const { failed, late, overdue, done, delayP50Ms, delayP99Ms } = run.workSince(until);
   const { lastDoneAt } = run.report(until).headline;
   return {
-    ...(unit === 'packets' ? { lost: failed } : { failed: failed + overdue, done, delayP50Ms, delayP99Ms }),
+    ...(unit === 'packets' ? { lost: failed } : { failed, late, overdue, done, delayP50Ms, delayP99Ms }),
     ...(resultMetrics && { lastArrivalMs: lastDoneAt === null ? null : lastDoneAt / MILLISECOND }),
   };
 }

@@ -4,9 +4,10 @@ import type { RunOutage, WorkReport } from '../../core/model/headline.ts';
 import type { AnswerSentence } from '../../core/model/presentation/answer.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { mergeOutages, sumOutagesOnClock } from '../../core/model/work/outages.ts';
-import { countBad, isNotable, isUnserved } from '../runs/effect/effect.ts';
+import { isNotable, isUnserved } from '../runs/effect/effect.ts';
 import { formatDelay } from '../runs/effect/words.ts';
 import { CALM, findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
+import { countBad } from '../../core/model/work/counts.ts';
 import type { RunWatch } from './run-watch.ts';
 import type { TwoRuns } from './two-runs.ts';
 

@@ -15,8 +15,8 @@ import {
 } from '../../core/model/presentation/answer.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
+import { countBad, countDelayed } from '../../core/model/work/counts.ts';
 import {
-  countBad,
   FEW_UNITS,
   findGroup,
   isClear,
@@ -81,7 +81,7 @@ function tellCounts(finding: Finding, isStalled: boolean): AnswerSentence {
   if (now === before && now > 0) return { key: 'answer.work.same', args };
   const isNew = countBad(without) === 0 && countBad(changed) > 0;
   const differ = (a: number, b: number): boolean => Math.abs(a - b) >= Math.min(a, b, FEW_UNITS) && isNotable(a, b);
-  const countsDiffer = differ(without.failed, changed.failed) || differ(without.late, changed.late);
+  const countsDiffer = differ(without.failed, changed.failed) || differ(countDelayed(without), countDelayed(changed));
   if (kind === 'none' && !isStalled && !isNew && !countsDiffer && !hasUnclearDelay(finding)) {
     return { key: 'answer.work.none', args };
   }
@@ -153,17 +153,18 @@ function listFigures(
   const { kind, without, with: now } = finding;
   const delay = { name: 'delayMeanMs', without: without.delayMeanMs, with: now.delayMeanMs };
   // Only a sentence about late work names the deadline.
-  const name = without.late + now.late > 0 ? 'doneInTime' : 'done';
+  const name = countDelayed(without) + countDelayed(now) > 0 ? 'doneInTime' : 'done';
   const [usual, units] = unitsOf(finding.group);
   const pending = { name: 'pending', without: usual.offered - without.judged, with: units.offered - now.judged };
   const rest = [{ name, without: countInTime(without), with: countInTime(now) }, pending];
   const counts = [
     { name: 'failed', without: without.failed, with: now.failed },
     { name: 'late', without: without.late, with: now.late },
+    { name: 'overdue', without: without.overdue, with: now.overdue },
     ...(kind === 'missing' ? [figureOf(finding, findings)] : rest),
   ];
   // Where no more and no fewer go wrong, the number that is done differs only by those under way at the end.
-  const isAlike = kind !== 'missing' && without.failed === now.failed && without.late === now.late;
+  const isAlike = kind !== 'missing' && without.failed === now.failed && countDelayed(without) === countDelayed(now);
   const changed = counts.filter((figure) => !isAlike && (figure.without || figure.with));
   return [...(showsDelay ? [delay] : []), ...changed];
 }
@@ -245,7 +246,7 @@ function findHarm({ kind, size, without, with: changed }: Finding, { key }: Answ
   // More work has more bad units without any harm.
   if (kind === 'missing' && size < 0) return remains;
   const failures = changed.failed - without.failed;
-  const waits = kind === 'lost' ? 0 : changed.late - without.late;
+  const waits = kind === 'lost' ? 0 : countDelayed(changed) - countDelayed(without);
   if (key !== 'answer.work.none' && failures + waits > 0) return failures >= waits ? 'fails' : 'waits';
   const isLess = countBad(changed) < countBad(without) && isNotable(countBad(changed), countBad(without));
   return size < 0 || (key === 'answer.work.counts' && isLess) ? 'improves' : remains;
@@ -262,7 +263,8 @@ function withNewOffers(finding: Finding, { from, with: { underWay } }: TwoRuns):
 }
 
 /** After a sentence on losses, tells the late work too, lest all the rest seem to be done in time. */
-function tellLate({ kind, with: { late } }: Finding, { args }: AnswerSentence): AnswerSentence[] {
+function tellLate({ kind, with: now }: Finding, { args }: AnswerSentence): AnswerSentence[] {
+  const late = countDelayed(now);
   if (kind !== 'lost' || !('all' in args) || late === 0) return [];
   return [{ key: 'answer.work.late', args: { now: formatCount(late) } }];
 }

@@ -6,6 +6,7 @@ import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Tracer, Tracers } from '../../core/model/presentation/tracer.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { REFUSED, type UnitsFate } from '../../core/model/work/account.ts';
+import { stateOfOpen } from '../../core/model/work/reading.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { tableValues } from '../../core/util/table.ts';
@@ -52,7 +53,7 @@ function judgeOpen(kernel: Kernel, time: Nanoseconds): Fate[] {
   for (const [index, { account, kept }] of kernel.folds.accounts(kernel.world).entries()) {
     const { groups, details } = account.read(kept, time);
     for (const { key, open } of [...groups, ...details]) {
-      for (const { since, overdueAt } of open) if (overdueAt < time) overdue.add(`${index} ${since} ${key}`);
+      for (const units of open) if (stateOfOpen(units, time).isLate) overdue.add(`${index} ${units.since} ${key}`);
     }
   }
   const isOverdue = ({ account, since, group }: Fate): boolean => overdue.has(`${account} ${since} ${group}`);

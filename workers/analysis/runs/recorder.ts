@@ -5,6 +5,7 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { UnitsFate } from '../../core/model/work/account.ts';
 import { deadlineOf } from '../../core/model/work/judge.ts';
+import { stateOfOpen } from '../../core/model/work/reading.ts';
 import { joinGroups } from './effect/effect.ts';
 import { addUnits, noUnits, UnitsCounter } from './effect/units.ts';
 
@@ -57,7 +58,7 @@ export class WorkRecorder {
       const { listener, unitsOf } = startCounting(this.#period);
       const reading = account.read(kept, time, { listener });
       for (const { key: group, open } of [...reading.groups, ...reading.details]) {
-        for (const units of open) listener({ ...units, group, how: 'waiting', time, isLate: units.overdueAt < time });
+        for (const units of open) listener({ ...units, ...stateOfOpen(units, time), group, time });
       }
       const named = [...namedGroups([reading])];
       if (named.length === 0) named.push(['', reading.groups]);

@@ -14,7 +14,6 @@ import { lookUp } from '../../core/util/names.ts';
 import { readFigures, type Figures } from '../figures.ts';
 import {
   badShareOf,
-  countBad,
   countUnits,
   findEffect,
   findGroup,
@@ -24,6 +23,7 @@ import {
 } from '../runs/effect/effect.ts';
 import { WorkRecorder, type Period } from '../runs/recorder.ts';
 import { CALM, findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
+import { countBad } from '../../core/model/work/counts.ts';
 import { forkKernel, type Runnable } from '../runs/run.ts';
 import { DURATION_STEP, listMissed, readMetric, runPeriod, runUntil, startKernel } from './period.ts';
 import { costOf, failedShareOf, findMostHarmed } from './report/shares.ts';

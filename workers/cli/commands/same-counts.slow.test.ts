@@ -30,7 +30,23 @@ function reportOnPage(tape: Tape, time: number) {
   return finish(reportLive(tape, finish(tape.kernelAt(finish(tape.locate(time)) + 1))!, time));
 }
 
-const countsOf = ({ offered, failed, late, overdue }: WorkSummary) => ({ offered, failed, late: late + overdue });
+function countsOf({ offered, done, failed, late, overdue, pending }: WorkSummary) {
+  return { offered, onTime: done - late, late, failed, overdue, pending };
+}
+
+test('try and run call the requests at a paused instance overdue, and neither late nor failed', async () => {
+  const parts = {
+    users: { is: 'clients', rate: '40/s', calls: 'lb', timeout: '30s' },
+    lb: { is: 'balancer', calls: 'api' },
+    api: { is: 'service', count: 2, workers: 4, work: '30ms' },
+  };
+  const pause = temporaryFile('pause.json', '[{ "at": "5s", "do": { "kind": "pause", "node": "api-2" } }]');
+  const { headline } = await ask('run', { parts, until: '20s' }, '--with', pause);
+  const { figures } = await ask('try', { parts, until: '20s' }, '--with', pause);
+  const count = (name: string) => figures.find((figure: { name: string }) => figure.name === name)?.with ?? 0;
+  expect(headline.overdue).toBeGreaterThan(0);
+  expect(['late', 'failed', 'overdue'].map(count)).toEqual([headline.late, headline.failed, headline.overdue]);
+});
 
 const systems = fc.sample(faultySystems, 10);
 

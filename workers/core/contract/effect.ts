@@ -2,6 +2,7 @@
 import type { HeadlineUnit } from '../model/headline.ts';
 import type { Histogram } from '../model/histogram.ts';
 import type { Nanoseconds } from '../model/time.ts';
+import type { OutcomeCounts } from '../model/work/counts.ts';
 import type { Outcomes } from '../model/work/measure.ts';
 
 /** Who has the work: those whom the headline counts, an endpoint that they call, or a consumer or async callee behind them. */
@@ -49,12 +50,10 @@ export type GroupRecord = WorkGroup & {
 
 export type RunRecord = { readonly failedChecks: readonly string[]; readonly groups: readonly GroupRecord[] };
 
-/** One group in one run. `judged` leaves out the offered units that still wait within their deadline. */
-export type GroupCounts = {
+/** One group in one run. `offered` is the sum of the five counts, and `judged` leaves out the pending units. */
+export type GroupCounts = OutcomeCounts & {
   readonly offered: number;
   readonly judged: number;
-  readonly failed: number;
-  readonly late: number;
   readonly delayMeanMs: number | null;
 };
 

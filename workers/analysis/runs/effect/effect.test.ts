@@ -81,7 +81,10 @@ describe('a unit is late', () => {
 
   test('whether it is done in the end or still waits, but not before it has had its time', () => {
     const hung = { done: times(40, 2000), waiting: [...times(50, 2000), ...times(10, 500)] };
-    expect(judge({}, hung)).toMatchObject({ size: 1, with: { offered: 100, judged: 90, late: 90 } });
+    expect(judge({}, hung)).toMatchObject({
+      size: 1,
+      with: { offered: 100, judged: 90, late: 40, overdue: 50, pending: 10 },
+    });
   });
 });
 

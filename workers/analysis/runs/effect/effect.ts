@@ -21,6 +21,7 @@ import {
 } from '../../../core/contract/effect.ts';
 import { countAbove } from '../../../core/model/histogram.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { countBad, countOutcomes } from '../../../core/model/work/counts.ts';
 import { meanDelayMs } from '../../../core/model/work/delays.ts';
 import { countJudged } from '../../../core/model/work/measure.ts';
 import { addUnits, noUnits, varianceOfMean } from './units.ts';
@@ -40,8 +41,6 @@ export const isBeyondChance = (difference: number, variance: number): boolean =>
 
 export const isNotable = (a: number, b: number): boolean => Math.max(a, b) > NOTABLE * Math.min(a, b);
 
-export const countBad = ({ failed, late }: GroupCounts): number => failed + late;
-
 export const badShareOf = (counts: GroupCounts): number => countBad(counts) / Math.max(1, counts.judged);
 
 /** No user learns of the failure of a message or an async call. */
@@ -56,7 +55,7 @@ export function countUnits(
   { units, overdueAfter }: Pick<GroupRecord, 'units' | 'overdueAfter'>,
   deadline: Nanoseconds,
 ): GroupCounts {
-  const { offered, failed, delays, waiting } = units;
+  const { offered, delays, waiting } = units;
   const { late, overdue } =
     deadline < overdueAfter
       ? {
@@ -64,8 +63,8 @@ export function countUnits(
           overdue: Math.max(units.overdue, countAbove(waiting, deadline)),
         }
       : units;
-  const judged = countJudged({ ...units, overdue });
-  return { offered, judged, failed, late: late + overdue, delayMeanMs: meanDelayMs(delays) };
+  const totals = { ...units, late, overdue, pending: units.pending + units.overdue - overdue };
+  return { offered, judged: countJudged(totals), ...countOutcomes(totals), delayMeanMs: meanDelayMs(delays) };
 }
 
 /** A group that only the change has brought is compared with as many good units. */
@@ -135,6 +134,16 @@ export const isClear = ({ size }: Finding): boolean => size !== 0;
 
 export const isUnserved = ({ kind, size }: Finding): boolean =>
   size > 0 && ['lost', 'lasting', 'unserved'].includes(kind);
+
+/** How many more units fail, are late or are overdue with a change, in all groups in which chance does not explain it. */
+export function countHarmedUnits(findings: readonly Finding[]): number {
+  // An endpoint's work is that of its clients.
+  const harms = findings.filter(
+    (each) => each.group.kind !== 'endpoint' && (isUnserved(each) || countBad(each.without) === 0),
+  );
+  const once = harms.filter((each) => harms.find(({ group }) => isSameGroup(group, each.group)) === each);
+  return once.reduce((sum, each) => sum + Math.max(0, countBad(each.with) - countBad(each.without)), 0);
+}
 
 export const isSameGroup = (a: WorkGroup, b: WorkGroup): boolean => a.name === b.name && a.unit === b.unit;
 

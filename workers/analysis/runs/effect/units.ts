@@ -3,6 +3,7 @@ import type { Batches, UnitsRecord } from '../../../core/contract/effect.ts';
 import { emptyHistogram, mergedHistograms, withSample } from '../../../core/model/histogram.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { UnitsFate } from '../../../core/model/work/account.ts';
+import { outcomeOf } from '../../../core/model/work/counts.ts';
 import { withDelay } from '../../../core/model/work/delays.ts';
 import { sumOutcomes } from '../../../core/model/work/measure.ts';
 import type { Mutable } from '../../../core/util/json.ts';
@@ -29,10 +30,11 @@ export class UnitsCounter {
   add({ how, since, time, count, isLate }: Omit<UnitsFate, 'key' | 'place'>): void {
     const { record } = this;
     const delay = time - since;
-    const outcome = how !== 'waiting' ? how : isLate ? 'overdue' : 'pending';
-    const added = Math.max(count, -record[outcome]);
+    const outcome = outcomeOf({ how, isLate });
+    const total = outcome === 'onTime' || outcome === 'late' ? 'done' : outcome;
+    const added = Math.max(count, -record[total]);
     this.turnedUp += added - count;
-    record[outcome] += added;
+    record[total] += added;
     record.offered += added;
     record.longest = Math.max(record.longest, delay);
     if (how === 'waiting') {
@@ -40,7 +42,7 @@ export class UnitsCounter {
       record.waitingSum += count * delay;
     }
     if (how !== 'done') return;
-    if (isLate) record.late += count;
+    if (outcome === 'late') record.late += count;
     record.delays = withDelay(record.delays, delay, count);
     record.squares += count * delay ** 2;
     if (this.#batch.push(delay) === BATCH) this.#endBatch();

@@ -3,7 +3,8 @@ import type { Finding, WorkGroup } from '../../../core/contract/effect.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import { isUnawaited, losesFailed, countBad } from './effect.ts';
+import { countBad, countDelayed } from '../../../core/model/work/counts.ts';
+import { isUnawaited, losesFailed } from './effect.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
 
@@ -44,7 +45,7 @@ export function introduceExample(
 export function nameHarm({ kind, group, lateAfterMs, hasBacklog, without, with: now }: Finding): InEachLanguage {
   // Messages are not “lost”: the metrics count those that are skipped or refused apart from lost ones.
   const failed = losesFailed(group) ? 'dropped' : 'failed';
-  const hasLate = kind !== 'lost' && without.late + now.late > 0;
+  const hasLate = kind !== 'lost' && countDelayed(without) + countDelayed(now) > 0;
   return inEachLanguage((text) => {
     const fail = text(`effect.${group.unit === 'probes' ? 'lost' : failed}`);
     const wait = text(hasBacklog ? 'effect.wait.backlog' : 'effect.wait', { time: formatFigure('Ms', lateAfterMs) });

@@ -4,7 +4,8 @@ import type { Baseline, Failure, Fix, Spot, WeakSpots } from '../../../core/cont
 import { parseExpectation } from '../../../core/model/expectation.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
-import { countBad, FEW_UNITS, isSameGroup, isUnserved } from '../../runs/effect/effect.ts';
+import { countBad, countDelayed } from '../../../core/model/work/counts.ts';
+import { FEW_UNITS, isSameGroup, isUnserved } from '../../runs/effect/effect.ts';
 import { countHarmed, formatTime, nameHarm, nameUnit, nameWork } from '../../runs/effect/words.ts';
 import { sortOut } from './ranking.ts';
 import { listRows } from './rows.ts';
@@ -25,7 +26,7 @@ function nameCost(finding: Finding) {
   const { without, with: changed } = finding;
   if (riseOf(finding) === 0) return 'missing';
   if (formatShare(riseOf(finding)) !== formatShare(costOf(finding))) return 'harmed';
-  if (changed.late === 0) return 'failed';
+  if (countDelayed(changed) === 0) return 'failed';
   return changed.failed <= without.failed ? 'late' : 'harmed';
 }
 

@@ -1,8 +1,9 @@
 /** The share of the work that a failure costs, from the findings about its groups. */
 import type { Finding } from '../../../core/contract/effect.ts';
 import type { Spot } from '../../../core/contract/weak-spots.ts';
+import { countBad, countDelayed } from '../../../core/model/work/counts.ts';
 import { maxBy } from '../../../core/util/list.ts';
-import { badShareOf, countBad, isSameGroup, isUnawaited, isUnserved, missingShare } from '../../runs/effect/effect.ts';
+import { badShareOf, isSameGroup, isUnawaited, isUnserved, missingShare } from '../../runs/effect/effect.ts';
 
 /** The rise of a group's bad share. A few bad units count too if the run without the failure has none. */
 export function riseOf(finding: Finding): number {
@@ -68,7 +69,8 @@ export const isLoss = (finding: Finding): boolean =>
   isUnserved(finding) && (finding.group.hasDeadLetters ? lossOf(finding) > 0 : finding.kind === 'lost');
 
 /** Whether the harm is failures alone, however few. */
-export const onlyFails = ({ without, with: now }: Finding): boolean => now.failed > without.failed && now.late === 0;
+export const onlyFails = ({ without, with: now }: Finding): boolean =>
+  now.failed > without.failed && countDelayed(now) === 0;
 
 export const lostShareOf = ({ findings }: Spot): number => Math.max(0, ...findings.map(lossOf));
 

@@ -684,7 +684,7 @@ test('the table does not call work late that is still waiting, as run does not',
   const file = temporaryFile('actions.json', JSON.stringify([{ at: '2s', do: { kind: 'pause', node: 'api' } }]));
   const parts = 'users: { is: clients, rate: 10/s, calls: api, timeout: 30s }, api: { is: service }';
   const design = temporaryFile('design.yaml', `{ parts: { ${parts} }, until: 6s }`);
-  expect((await say(['try', design, '--with', file])).out).toMatch(/^long waits +0 +\d+$/m);
+  expect((await say(['try', design, '--with', file])).out).toMatch(/^(late|overdue) +0 +\d+$/m);
 });
 
 test('the steps of a frozen consumer say why RabbitMQ gives it up', async () => {

@@ -57,10 +57,7 @@ function answerText({ written, sentences, cause = [], afterword = [] }: Answered
   return pieces.map((piece, at) => (at % 2 === 0 ? piece : written.slots[piece])).join('');
 }
 
-/** In `run`, late work is done. A comparison also counts the work that is still overdue. */
-const nameRow = (name: string): string => (name === 'late' ? 'long waits' : name);
-
-function figureRow({ name, label = nameRow(name), without, with: now }: ComparedFigure): string[] {
+function figureRow({ name, label = name, without, with: now }: ComparedFigure): string[] {
   return [textInLanguage('en', label), ...[without, now].map((value) => formatFigure(name, value ?? 'none'))];
 }
 

@@ -8,6 +8,7 @@ import { findingKinds, groupKinds } from '../../../core/contract/effect.ts';
 import type { Fix, Spot, WeakSpots } from '../../../core/contract/weak-spots.ts';
 import { allSingleFaults } from '../../../core/model/fault.ts';
 import { headlineUnits } from '../../../core/model/headline.ts';
+import { countOutcomes } from '../../../core/model/work/counts.ts';
 import { outageStates } from '../../../core/model/work/state.ts';
 import { amount, list, name, object, probability, whole } from '../../../io/text/validate.ts';
 import type { Layout } from '../../system/layout.ts';
@@ -16,7 +17,23 @@ import { checkFields, mergedShards, readShard, shardFields } from '../shared/sha
 
 const texts = list(v.string(), 100_000);
 
-const counts = object({ offered: whole, judged: whole, failed: whole, late: whole, delayMeanMs: v.nullable(amount) });
+/** Up to 1.2.0, `late` included the overdue units. */
+const counts = v.pipe(
+  object({
+    offered: whole,
+    judged: whole,
+    onTime: v.exactOptional(whole),
+    late: whole,
+    failed: whole,
+    overdue: v.optional(whole, 0),
+    pending: v.exactOptional(whole),
+    delayMeanMs: v.nullable(amount),
+  }),
+  v.transform(({ offered, judged, late, failed, overdue, delayMeanMs }) => {
+    const totals = { done: judged - failed - overdue, late, failed, overdue, pending: offered - judged };
+    return { offered, judged, ...countOutcomes(totals), delayMeanMs };
+  }),
+);
 
 const finding = object({
   kind: v.picklist(findingKinds),

@@ -19,6 +19,7 @@ import type { Intervention } from '../intervention.ts';
 import type { PacketId } from '../packet.ts';
 import { SECOND, type Nanoseconds } from '../time.ts';
 import type { NodeId } from '../topology.ts';
+import type { UnitState } from './counts.ts';
 import type { Terms, Units } from './judge.ts';
 import type { Fault } from './outages.ts';
 import { copyTally, emptyTally, TallyDraft, type Failure, type Tally } from './tally.ts';
@@ -110,15 +111,13 @@ export function copyAccount({ groups, open, lost, faults, agreement, unavailable
 export type AccountRules = { readonly window: Nanoseconds; readonly terms: (group: string) => Terms };
 
 /** What has become of `count` units at `time`. A negative count takes back the failure of units that have turned up. */
-export type UnitsFate = {
+export type UnitsFate = UnitState & {
   readonly key: string;
   readonly place: string;
   readonly group: string;
-  readonly how: 'done' | 'failed' | 'waiting';
   readonly since: Nanoseconds;
   readonly time: Nanoseconds;
   readonly count: number;
-  readonly isLate: boolean;
 };
 
 export type WorkListener = (fate: UnitsFate) => void;

@@ -1,5 +1,6 @@
 /** The counts and figures of some groups' work in a period. */
 import { MILLISECOND, SECOND, type Nanoseconds } from '../time.ts';
+import { countOutcomes } from './counts.ts';
 import { addDelays, delayAt, meanDelayMs, noDelays, subtractDelays, withDelays, type DelaySamples } from './delays.ts';
 import type { Span } from './score.ts';
 import type { Totals } from './tally.ts';
@@ -64,7 +65,7 @@ export const countJudged = ({ done, failed, overdue }: WorkCounts): number => do
 export function measureWork(groups: readonly Outcomes[], period: Span): MeasuredWork {
   const outcomes = sumOutcomes(groups);
   const { waits, delays: _delays, ...counts } = outcomes;
-  const { offered, done, late } = counts;
+  const { offered, done } = counts;
   const delays = allDelays(outcomes);
   const { count } = delays.histogram;
   const judged = countJudged(counts);
@@ -79,7 +80,7 @@ export function measureWork(groups: readonly Outcomes[], period: Span): Measured
     delayP99Ms: delayAt(delays, 99, MILLISECOND),
     throughputPerS: offered + judged + count === 0 || length === 0 ? null : (done * SECOND) / length,
     reliability: shareOf(done),
-    onTime: shareOf(done - late),
+    onTime: shareOf(countOutcomes(counts).onTime),
   };
 }
 

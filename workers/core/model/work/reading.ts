@@ -12,6 +12,7 @@ import {
   type AccountRules,
   type Agreement,
 } from './account.ts';
+import { outcomeOf, type UnitState } from './counts.ts';
 import { advance, copyHistory, countOverdue, DEADLINE_MIN, deadlineOf, judge, type Units } from './judge.ts';
 import { outcomesSince, type Outcomes, type WorkCounts } from './measure.ts';
 import { causeOf, periodsOf, type RunOutage } from './outages.ts';
@@ -38,6 +39,13 @@ export type GroupReading = {
 };
 
 type Open = { readonly since: Nanoseconds; readonly count: number; readonly overdueAt: Nanoseconds };
+
+export const stateOfOpen = ({ overdueAt }: Open, time: Nanoseconds): UnitState => ({
+  how: 'waiting',
+  isLate: overdueAt < time,
+});
+
+const isOverdueAt = (open: Open, time: Nanoseconds): boolean => outcomeOf(stateOfOpen(open, time)) === 'overdue';
 
 export type AccountReading = {
   readonly time: Nanoseconds;
@@ -101,7 +109,7 @@ type RecentPeriod = Span & { readonly before: TotalsBefore | undefined; readonly
 
 /** Splits an outage's late units into those that still wait (`overdue`) and those that were answered in the end. */
 function splitLateUnits({ firstAt, lastAt, failed, late }: GroupOutage, open: readonly Open[], time: Nanoseconds) {
-  const own = open.filter(({ since, overdueAt }) => overdueAt < time && firstAt <= since && since <= lastAt);
+  const own = open.filter((each) => isOverdueAt(each, time) && firstAt <= each.since && each.since <= lastAt);
   const waiting = own.reduce((sum, { count }) => sum + count, 0);
   const overdue = Math.min(late, waiting);
   return { failed, late: late - overdue, overdue };
@@ -110,8 +118,8 @@ function splitLateUnits({ firstAt, lastAt, failed, late }: GroupOutage, open: re
 /** How long each overdue unit has waited, the longest first. */
 function listOverdueWaits(open: readonly Open[], time: Nanoseconds): Nanoseconds[] {
   const waits: Nanoseconds[] = [];
-  for (const { since, count, overdueAt } of open) {
-    if (overdueAt < time) for (let unit = 0; unit < count; unit++) waits.push(time - since);
+  for (const { since, count } of open.filter((each) => isOverdueAt(each, time))) {
+    for (let unit = 0; unit < count; unit++) waits.push(time - since);
   }
   return waits.sort((a, b) => b - a);
 }
@@ -161,10 +169,10 @@ export function countByWindow(groups: readonly GroupReading[], window: Nanosecon
     const failed = groups.reduce((sum, { tally }) => sum + (tally.failedIn[index] ?? 0), 0);
     return { offered, done: offered - failed, failed, overdue: 0, pending: 0 };
   });
-  for (const { since, count, overdueAt } of groups.flatMap(({ open }) => open)) {
-    const counts = windows[windowIndex(since, window)]!;
-    counts.done -= count;
-    counts[overdueAt < time ? 'overdue' : 'pending'] += count;
+  for (const units of groups.flatMap(({ open }) => open)) {
+    const counts = windows[windowIndex(units.since, window)]!;
+    counts.done -= units.count;
+    counts[isOverdueAt(units, time) ? 'overdue' : 'pending'] += units.count;
   }
   return windows;
 }
