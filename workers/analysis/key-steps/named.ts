@@ -19,9 +19,15 @@ const EVENTS_MAX = 200_000;
 /** How far beyond the last step its like are sought. */
 const EVENTS_AFTER = 500;
 
-function matches({ note, slots = {} }: NamedStep, { key, args }: Happening): boolean {
-  const hasSlot = ([slot, value]: [string, (typeof slots)[string]]) => isSameJson(lookUp(args, slot) ?? null, value);
-  return key === note && Object.entries(slots).every(hasSlot);
+function hasSlots({ slots = {} }: NamedStep, { args }: Happening): boolean {
+  return Object.entries(slots).every(([slot, value]) => isSameJson(lookUp(args, slot) ?? null, value));
+}
+
+/** A step's note and, unless the step has its own words, the notes that share its sentence. */
+function listKeys({ note, says }: NamedStep, sentences: Sentences): string[] {
+  if (note === undefined) return [];
+  const usual = says === undefined && lookUp(sentences, note);
+  return [note, ...Object.keys(sentences).filter((key) => sentences[key] === usual)];
 }
 
 /** Follows a run, and finds one named step after the other. */
@@ -52,7 +58,8 @@ class StepSearch {
     if (!step || event.time < (step.time ?? 0)) return;
     // A step that names no note is about the event itself.
     const bare: Happening = { source: 'note', key: '', args: { node: event.node }, event };
-    const matching = step.note === undefined ? [bare] : found.filter((each) => matches(step, each));
+    const matching =
+      step.note === undefined ? [bare] : found.filter((each) => each.key === step.note && hasSlots(step, each));
     if (!matching[0] || (step.facts?.length && !this.#facts.allHold(step.facts))) return;
     const first = this.#members[0] ?? matching[0];
     const wording = step.says === undefined ? { ...wordingOf(first, this.#sentences), ...step } : step;
@@ -62,7 +69,8 @@ class StepSearch {
     const { count = 1 } = step;
     this.#members.push(...matching.filter(agrees));
     if (this.#members.length < count) return;
-    const isLike = (other: Happening): boolean => step.count === undefined && matches(step, other) && agrees(other);
+    const keys = step.count === undefined ? listKeys(step, this.#sentences) : [];
+    const isLike = (other: Happening): boolean => keys.includes(other.key) && hasSlots(step, other) && agrees(other);
     this.chosen.push({ run: step.in ?? null, members: [first, ...this.#members.slice(1, count)], wording, isLike });
     this.#members = [];
   }
@@ -85,7 +93,7 @@ export function* findNamed(
   const kernel = yield* kernelBefore(tape, Math.min(from, named[0]?.time ?? from), { folds });
   const search = new StepSearch(kernel, named, sentences);
   let end = kernel.world.event + EVENTS_MAX;
-  const notes = named.flatMap(({ note }) => note ?? []);
+  const notes = named.flatMap((step) => listKeys(step, sentences));
   const happenings: Happening[] = [];
   yield* replayUntil(kernel, deadlineAfter(from, tape.setup.scenario), (event) => {
     const found = happeningsOf(event, kernel, notes);

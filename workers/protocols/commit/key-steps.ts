@@ -56,6 +56,8 @@ export const keySteps: FamilySteps = {
     },
     'commit-blocked': {
       stepsBefore: ['commit.vote', 'action.crash', 'commit.ask', 'commit.blocked'],
+      answerAt: 'end',
+      steps: ['action.restart', 'commit.abort-recovered', 'commit.aborted'],
     },
     'commit-three-phase': {
       steps: [
@@ -87,6 +89,7 @@ export const keySteps: FamilySteps = {
       ],
     },
     'commit-split': {
+      stepsBefore: ['commit.pre-committed', 'commit.acknowledged', 'commit.commit', 'commit.committed'],
       steps: [
         'action.partition',
         'commit.pre-committed',
@@ -97,6 +100,7 @@ export const keySteps: FamilySteps = {
       ],
     },
     'commit-count': {
+      stepsBefore: ['commit.prepared', 'commit.vote', 'commit.commit', 'commit.committed'],
       steps: ['action.crash', 'commit.gone', 'commit.prepared', 'commit.commit', 'commit.committed', 'commit.too-late'],
     },
   }),

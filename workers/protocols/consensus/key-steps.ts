@@ -321,6 +321,15 @@ export const keySteps: FamilySteps = {
       ],
     },
     'raft-transfer': {
+      steps: [
+        'action.crash',
+        'raft.election',
+        'lost.receiver-down',
+        'raft.vote',
+        'raft.leader',
+        'raft.follow',
+        'raft.commit',
+      ],
       stepsBefore: ['raft.timeout-now-sent', 'raft.election', 'raft.vote', 'raft.leader', 'raft.follow'],
     },
     'raft-bug-2015': {
@@ -419,6 +428,7 @@ export const keySteps: FamilySteps = {
       steps: ['client.invoke', 'raft.read-index', 'raft.read', 'client.ok'],
     },
     'raft-small': {
+      stepsBefore: ['raft.election', 'raft.vote', 'raft.leader', 'raft.follow', 'raft.commit', 'raft.commit-learned'],
       steps: [
         'action.cut',
         step('raft.recover', 'S1 restarts, and has forgotten its vote for S2.', 'S1 重启，忘了自己已投票给 S2。'),

@@ -36,6 +36,8 @@ const startUp = [
   ),
   arrived,
 ];
+const flooded = ['link-state.originate-lost', 'link-state.learn-lost'] as const;
+const aroundCut = ['action.cut', 'lost.cut', ...flooded, 'link-state.spf-longer', 'probe.gap'] as const;
 const neighboursFound = step(
   'dijkstra.find',
   { notes: 3 },
@@ -205,10 +207,24 @@ export const keySteps: FamilySteps = {
     ),
   },
   named: completeSteps({
-    'routing-abilene': { stepsBefore: startUp },
-    'routing-two-ways': { stepsBefore: startUp },
-    'routing-grid': { stepsBefore: startUp },
-    'routing-nsfnet': { stepsBefore: startUp },
+    'routing-abilene': { stepsBefore: startUp, answerAt: 'last-step', steps: aroundCut },
+    'routing-two-ways': {
+      stepsBefore: startUp,
+      answerAt: 'last-step',
+      steps: [
+        'action.cut',
+        'link-state.originate-lost',
+        'lost.cut',
+        'link-state.learn-lost',
+        'link-state.spf-longer',
+        'probe.gap',
+      ],
+    },
+    'routing-grid': { stepsBefore: startUp, steps: aroundCut },
+    'routing-nsfnet': {
+      stepsBefore: startUp,
+      steps: ['action.crash', ...flooded, 'lost.receiver-down', 'link-state.spf-lost', 'probe.gap'],
+    },
     'routing-europe': {
       stepsBefore: startUp,
       answerAt: 'end',
@@ -233,7 +249,11 @@ export const keySteps: FamilySteps = {
         'probe.gap',
       ],
     },
-    'routing-fat-tree': { stepsBefore: startUp, answerAt: 'end' },
+    'routing-fat-tree': {
+      stepsBefore: startUp,
+      answerAt: 'end',
+      steps: ['action.crash', 'lost.receiver-down', ...flooded, 'link-state.spf-lost', 'probe.gap', 'probe.gap'],
+    },
     'routing-arpanet-1969': {
       stepsBefore: startUp,
       steps: [
@@ -391,6 +411,7 @@ export const keySteps: FamilySteps = {
       ],
     },
     'routing-two-areas': {
+      steps: ['action.cut', 'lost.cut', ...flooded, 'link-state.spf-longer'],
       stepsBefore: [
         'action.cut',
         'link-state.originate-lost',
