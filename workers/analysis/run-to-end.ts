@@ -84,6 +84,7 @@ export function summaryOf(scenario: Scenario, kernel: Kernel, digest: string | n
     sometimes: folds.checks.reached(world),
     headline: publishedSummary(headline),
     outages: outages.map(({ cause, hasStopped: _hasStopped, ...outage }) => ({ ...outage, after: cause?.id ?? null })),
+    conditions: folds.conditions(world, time).map(({ part, text, from, to }) => ({ part, text: text.en, from, to })),
     groups: Object.fromEntries(groups.map((group) => [group.name, publishedSummary(group)])),
     metrics: folds.metricValues(world, time),
     drops: world.drops,

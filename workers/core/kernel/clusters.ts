@@ -224,10 +224,9 @@ export function splitIntoClusters(
     metrics: entry.metrics.map((metric) => cluster.metric(metric)),
     unlistedMetrics: (entry.unlistedMetrics ?? []).map((name) => `${cluster.name}.${name}`),
     charts: (entry.charts ?? []).map((chart) => cluster.chart(chart)),
-    conditions: (entry.conditions ?? []).map((finder) => ({
-      ...finder,
-      find: (worldView) => finder.find(cluster.view(worldView)),
-    })),
+    ...(entry.conditions && {
+      conditions: { ...entry.conditions, find: (worldView) => entry.conditions!.find(cluster.view(worldView)) },
+    }),
     ...(entry.headline && { headline: cluster.headline(entry.headline) }),
     ...(entry.result && { result: (changed, without) => entry.result!(cluster.end(changed), cluster.end(without)) }),
     warnings: () => entry.warnings?.(cluster.scenario) ?? [],

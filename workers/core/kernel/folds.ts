@@ -76,8 +76,8 @@ export class Folds {
     const entries = splitIntoClusters(scenario, protocolsOf(scenario, registry), setup.interventions);
     const measures = wanted === 'all' || wanted === 'metrics';
     this.#accounts = measures ? createAccounts(scenario, entries, () => this.#now!) : [];
-    this.#conditions = (measures ? entries : []).flatMap(({ conditions = [], protocol }) =>
-      conditions.map((finder) => new ConditionFold(finder, protocol.name, scenario, () => this.#now!.worldView)),
+    this.#conditions = (measures ? entries : []).flatMap(({ conditions, protocol }) =>
+      conditions ? new ConditionFold(conditions, protocol.name, scenario, () => this.#now!.worldView) : [],
     );
     this.subject = headlineSubject(scenario, entries);
     // A metric with `isFallback` is left out if a lower protocol has a metric of the same name.

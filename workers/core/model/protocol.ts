@@ -248,7 +248,7 @@ export interface ProtocolEntry {
   /** The sentence with which the answer to a change begins. */
   readonly result?: ResultTeller;
   /** Why the protocol cannot serve, as far as its own state says. */
-  readonly conditions?: readonly ConditionFinder[];
+  readonly conditions?: ConditionFinder;
   readonly trials?: Trials;
   /** For a system of services: the reducer that measures each component's load and finds the bottleneck. */
   readonly system?: SystemFold;

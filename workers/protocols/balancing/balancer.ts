@@ -9,6 +9,7 @@ export {
   isDrained,
   withJoinedServers,
 } from './balance/balancer/balancer.ts';
+export { findAtBalancer, rotationNotes } from './balance/balancer/conditions.ts';
 export { nextSynAfter } from './balance/balancer/connecting.ts';
 export { admitWaiting } from './balance/balancer/forwarding.ts';
 export { fieldsOfHead, httpHead, lengthAsText, lengthOfHead, percentEncode, type Head } from './balance/codec.ts';

@@ -8,6 +8,7 @@ import { replication } from './protocol.ts';
 import { replicationRequests, replicationSettings } from './settings.ts';
 import { replicationResult } from './result.ts';
 import { replicationMessages } from './messages.ts';
+import { replicationConditions } from './conditions.ts';
 
 export const replicationDefinition = defineEntry({
   protocol: replication,
@@ -28,5 +29,6 @@ export const replicationDefinition = defineEntry({
   // The monitor stands for a replicated service, such as etcd, which no single failure takes down.
   trials: { isExempt: ({ monitor }, node) => node === monitor },
   bugs: replicationBugs,
+  conditions: replicationConditions,
   limit: { nodes: 500 },
 });

@@ -13,6 +13,7 @@ import { departureWarnings } from './departures.ts';
 import { balanceSteps } from './steps.ts';
 import { balanceTrials } from './trials.ts';
 import { balanceResult } from './result.ts';
+import { balanceConditions } from './conditions.ts';
 
 export const balanceDefinition = defineEntry({
   protocol: balance,
@@ -43,5 +44,6 @@ export const balanceDefinition = defineEntry({
   placements: [balancePlacement],
   warnings: (scenario) => [...balanceWarnings(scenario), ...departureWarnings(scenario, 'balance')],
   steps: balanceSteps,
+  conditions: balanceConditions,
   limit: { nodes: 1_000 },
 });

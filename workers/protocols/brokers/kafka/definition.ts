@@ -14,6 +14,7 @@ import { surpriseMetrics, surpriseWarnings } from './surprises.ts';
 import { kafkaWarnings } from './warnings/warnings.ts';
 import { overRaft, overTcp } from '../../shared/layers/lower-layers.ts';
 import { kafkaResult } from './result.ts';
+import { kafkaConditions } from './conditions.ts';
 
 const accounts = accounting(kafkaHoldings);
 
@@ -51,5 +52,6 @@ export const kafkaDefinition = defineEntry({
     const learners = brokers.filter((broker) => !voters.includes(broker));
     return [overTcp(nodes, 'kafka'), overRaft('kafka', voters, learners)];
   },
+  conditions: kafkaConditions,
   limit: { nodes: 200 },
 });

@@ -11,6 +11,8 @@ import { mqttRequests, mqttSettings } from './settings.ts';
 import { mqttWarnings } from './warnings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
 import { metricResult, singleBrokerResult } from '../../shared/results.ts';
+import { configOf } from '../../shared/folds/access.ts';
+import { findNoBroker } from '../../shared/folds/conditions.ts';
 
 /** Where MQTT only carries another protocol, that protocol counts the work, which would otherwise count twice. */
 function hasOwnMessages({ processes }: Scenario): boolean {
@@ -43,5 +45,13 @@ export const mqttDefinition = defineEntry({
   bugs: mqttBugs,
   warnings: mqttWarnings,
   lowerLayers: (_config, nodes) => [overTcp(nodes, 'mqtt')],
+  conditions: {
+    on: [],
+    find: (worldView) =>
+      findNoBroker(
+        worldView,
+        worldView.nodes.filter((node) => configOf(mqtt, worldView, node)?.broker === node),
+      ),
+  },
   limit: { nodes: 500 },
 });

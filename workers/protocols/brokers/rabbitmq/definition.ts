@@ -14,6 +14,7 @@ import type { Config, State } from './state.ts';
 import { rabbitmqWarnings } from './warnings/warnings.ts';
 import { overRaft, overTcp } from '../../shared/layers/lower-layers.ts';
 import { rabbitmqResult } from './result.ts';
+import { rabbitmqConditions } from './conditions.ts';
 
 const { metrics, invariant, deliveries, warnings, messages, headline } = accounting(rabbitmqHoldings);
 
@@ -43,5 +44,6 @@ export const rabbitmqDefinition = defineEntry({
     overTcp(nodes, 'rabbitmq'),
     ...(brokers.length > 1 ? [overRaft('rabbitmq', brokers)] : []),
   ],
+  conditions: rabbitmqConditions,
   limit: { nodes: 500 },
 });

@@ -10,6 +10,7 @@ import { raftPlacement } from './placement.ts';
 import { raftRequests, raftSettings } from './settings.ts';
 import { raftWarnings } from './warnings.ts';
 import { raftSteps } from './steps.ts';
+import { raftConditions } from './conditions.ts';
 
 export const raftDefinition = defineEntry({
   protocol: raft,
@@ -41,5 +42,6 @@ export const raftDefinition = defineEntry({
   warnings: raftWarnings,
   unsimulated: ['snapshot-count', 'quota-backend-bytes', 'max-*', 'initial-*', 'auto-compaction-*'],
   steps: raftSteps,
+  conditions: raftConditions,
   limit: { nodes: 100 },
 });

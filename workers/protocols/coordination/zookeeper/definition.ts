@@ -9,6 +9,8 @@ import { zookeeperRequests, zookeeperSettings, zookeeperUnsimulated } from './se
 import { zookeeperWarnings } from './warnings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
 import { zookeeperResult } from './result.ts';
+import { majorityOfServers } from '../../shared/folds/conditions.ts';
+import { configOf } from '../../shared/folds/access.ts';
 
 export const zookeeperDefinition = defineEntry({
   protocol: zookeeper,
@@ -26,5 +28,9 @@ export const zookeeperDefinition = defineEntry({
   result: zookeeperResult,
   bugs: zookeeperBugs,
   lowerLayers: (_config, nodes) => [overTcp(nodes, 'zookeeper')],
+  conditions: majorityOfServers(
+    'zookeeper',
+    ([first], worldView) => configOf(zookeeper, worldView, first!)?.servers ?? [],
+  ),
   limit: { nodes: 200 },
 });

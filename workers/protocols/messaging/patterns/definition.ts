@@ -12,6 +12,7 @@ import { patternsWaiting } from './charts/waiting.ts';
 import { patternsRequests, patternsSettings } from './settings.ts';
 import { metricResult, singleBrokerResult } from '../../shared/results.ts';
 import { patternsMessages } from './charts/messages.ts';
+import { patternsConditions } from './conditions.ts';
 
 /** Up to this many messages per sender count as one finite job. More, or 0 (unlimited), count as steady traffic. */
 const FEW = 20;
@@ -36,5 +37,6 @@ export const patternsDefinition = defineEntry({
   result: singleBrokerResult(metricResult('messagesAgain')),
   bugs: patternsBugs,
   placements: patternsPlacements,
+  conditions: patternsConditions,
   limit: { nodes: 200 },
 });

@@ -11,6 +11,7 @@ import { multiPaxosView } from './panels.ts';
 import { multiPaxos } from './protocol.ts';
 import { multiPaxosPlacement } from './placement.ts';
 import { multiPaxosRequests, multiPaxosSettings } from './settings.ts';
+import { majorityOfServers } from '../../shared/folds/conditions.ts';
 
 export const multiPaxosDefinition = defineEntry({
   protocol: multiPaxos,
@@ -34,5 +35,6 @@ export const multiPaxosDefinition = defineEntry({
     findConflicts(scenario, 'multi-paxos', multiPaxosSettings, (config, conflicts) => [
       timingConflicts(scenario, config, conflicts),
     ]),
+  conditions: majorityOfServers('multi-paxos'),
   limit: { nodes: 100 },
 });

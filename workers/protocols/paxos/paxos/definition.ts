@@ -11,6 +11,7 @@ import { paxosRequests, paxosSettings } from './settings.ts';
 import { paxosWarnings } from './warnings.ts';
 import { paxosSteps } from './steps.ts';
 import { paxosResult } from './result.ts';
+import { paxosConditions } from './conditions.ts';
 
 export const paxosDefinition = defineEntry({
   protocol: paxos,
@@ -29,5 +30,6 @@ export const paxosDefinition = defineEntry({
   warnings: paxosWarnings,
   placements: [paxosPlacement],
   steps: paxosSteps,
+  conditions: paxosConditions,
   limit: { nodes: 200 },
 });

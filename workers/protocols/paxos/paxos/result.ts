@@ -14,7 +14,7 @@ function listRivals({ running, worldView }: RunEnd<State>) {
   return trying.map(({ node }) => node).filter((node) => !findMissingAcceptors(worldView, node));
 }
 
-function findCluster(worldView: WorldView) {
+export function findCluster(worldView: WorldView) {
   const peers = worldView.nodes.filter((node) => worldView.config(node, 'paxos') !== undefined);
   return peers[0] === undefined ? null : { peers, config: worldView.config(peers[0], 'paxos') as Config };
 }

@@ -13,6 +13,7 @@ import { viewstampedView } from './panels.ts';
 import { viewstamped } from './protocol.ts';
 import { viewstampedPlacement } from './placement.ts';
 import { viewstampedRequests, viewstampedSettings } from './settings.ts';
+import { majorityOfServers } from '../../shared/folds/conditions.ts';
 
 /** A replica takes no part from its restart until it has recovered. */
 function votersOf(worldView: WorldView): readonly (NodeId | null)[] {
@@ -51,5 +52,6 @@ export const viewstampedDefinition = defineEntry({
     ]);
     return count < 3 ? [{ key: 'warning.too-few-replicas', args: { count } }, ...timing] : timing;
   },
+  conditions: majorityOfServers('viewstamped'),
   limit: { nodes: 100 },
 });

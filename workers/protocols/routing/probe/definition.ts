@@ -6,6 +6,7 @@ import { probeMetrics } from './checks.ts';
 import { probeView } from './panels.ts';
 import { probe } from './protocol.ts';
 import { probeRequests, probeSettings } from './settings.ts';
+import { probeConditions } from './conditions.ts';
 
 export const probeDefinition = defineEntry({
   protocol: probe,
@@ -18,5 +19,6 @@ export const probeDefinition = defineEntry({
   bytes: discardBytes,
   headline: probeHeadline,
   trials: { isExempt: ({ from, to }, node) => from !== '' && (node === from || node === to) },
+  conditions: probeConditions,
   limit: { nodes: 1_000 },
 });

@@ -2,11 +2,11 @@ import type { WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { reachableNodes } from './reach.ts';
 
-const isRunning = (worldView: WorldView, node: NodeId): boolean => worldView.isUp(node) && !worldView.isPaused(node);
+export const isRunning = (worldView: WorldView, node: NodeId): boolean =>
+  worldView.isUp(node) && !worldView.isPaused(node);
 
 /** How many running voters a node reaches, and how many are a majority. */
-function countQuorum(worldView: WorldView, voters: readonly NodeId[], from: NodeId) {
-  const reached = reachableNodes(worldView)(from);
+function countQuorum(worldView: WorldView, voters: readonly NodeId[], reached: ReadonlySet<NodeId>) {
   const { length: count } = voters.filter((node) => reached.has(node) && isRunning(worldView, node));
   return { count, all: voters.length, needed: (voters.length >> 1) + 1 };
 }
@@ -14,7 +14,10 @@ function countQuorum(worldView: WorldView, voters: readonly NodeId[], from: Node
 /** Why none of these nodes can gather a majority of the voters; null if one can. */
 export function findMissingQuorum(worldView: WorldView, voters: readonly NodeId[], askers: readonly NodeId[]) {
   const { length: running } = voters.filter((node) => isRunning(worldView, node));
-  const [best] = askers.map((node) => countQuorum(worldView, voters, node)).sort((a, b) => b.count - a.count);
+  const reachedFrom = reachableNodes(worldView);
+  const [best] = askers
+    .map((node) => countQuorum(worldView, voters, reachedFrom(node)))
+    .sort((a, b) => b.count - a.count);
   if (!best || best.count >= best.needed) return null;
   if (running < best.needed) return { ...best, why: 'down', count: running } as const;
   return { ...best, why: 'apart' } as const;

@@ -1,5 +1,6 @@
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { getOrInsert } from '../../../core/util/map.ts';
 
 /** @returns a function that gives the nodes with which a node can exchange messages now, directly or by routers */
 export function reachableNodes(worldView: WorldView): (start: NodeId) => ReadonlySet<NodeId> {
@@ -9,13 +10,15 @@ export function reachableNodes(worldView: WorldView): (start: NodeId) => Readonl
     neighbours.get(ends[0])!.push(ends[1]);
     neighbours.get(ends[1])!.push(ends[0]);
   }
-  return (start) => {
+  const search = (start: NodeId): ReadonlySet<NodeId> => {
     const reached = new Set([start]);
     for (const node of reached) {
       if (node === start || worldView.routes(node).size > 0) {
-        for (const next of neighbours.get(node)!) reached.add(next);
+        for (const next of neighbours.get(node) ?? []) reached.add(next);
       }
     }
     return reached;
   };
+  const known = new Map<NodeId, ReadonlySet<NodeId>>();
+  return (start) => getOrInsert(known, start, () => search(start));
 }

@@ -11,6 +11,7 @@ import { serviceRequests, serviceSettings } from './settings.ts';
 import { serviceTrials } from './trials/trials.ts';
 import { serviceWarnings } from './warnings.ts';
 import { serviceResult } from './measuring/result.ts';
+import { serviceConditions } from './conditions.ts';
 
 export const serviceDefinition = defineEntry({
   protocol: service,
@@ -30,5 +31,6 @@ export const serviceDefinition = defineEntry({
   trials: serviceTrials,
   result: serviceResult,
   bugs: serviceBugs,
+  conditions: serviceConditions,
   limit: { nodes: 500 },
 });

@@ -26,7 +26,7 @@ function refused(partition: string, error: ErrorName): Result {
 }
 
 /** A partition with fewer replicas than `min.insync.replicas` needs all its replicas. */
-function neededOf({ config }: Process, partition: string, { replicas }: Partition): number {
+export function neededOf({ config }: Pick<Process, 'config'>, partition: string, { replicas }: Partition): number {
   return Math.min(topicSetting(config, topicOf(partition), 'min.insync.replicas'), replicas.length);
 }
 

@@ -1,0 +1,182 @@
+/** Why a part of a system cannot serve. */
+import type { Condition, ConditionFinder, ConditionKind } from '../../../core/model/condition.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { grouped } from '../../../core/util/list.ts';
+import { tableKeys } from '../../../core/util/table.ts';
+import { findAtBalancer, rotationNotes } from '../../balancing/balancer.ts';
+import { configOf, stateOf } from '../../shared/folds/access.ts';
+import { reachableNodes } from '../../shared/folds/reach.ts';
+import { poolFor } from './calling/pools.ts';
+import { partName } from './load/locate.ts';
+import { listParts, type Part } from './load/parts.ts';
+import { service } from './protocol.ts';
+import type { InstanceState, State } from './state.ts';
+
+const noInstance: ConditionKind = {
+  name: 'no-instance',
+  text: { en: 'no ready instance', zh: '没有就绪的实例' },
+  label: { en: 'no ready instance', zh: '没有就绪的实例' },
+  settings: ['maxUnavailable', 'maxSurge', 'count', 'restartBackOff'],
+};
+
+const deadInstance: ConditionKind = {
+  name: 'dead-server',
+  text: {
+    en: 'callers still send to <n>{instances}</n>, which cannot answer',
+    zh: '调用方仍在把请求发给无法应答的 <n>{instances}</n>',
+  },
+  label: { en: '<n>{instances}</n> still called', zh: '<n>{instances}</n> 仍被调用' },
+  settings: ['deregisterAfter'],
+};
+
+const cutOff: ConditionKind = {
+  name: 'cut-off',
+  text: { en: '<n>{callers}</n> cannot reach <n>{instances}</n>', zh: '<n>{callers}</n> 连不上 <n>{instances}</n>' },
+  label: { en: 'cut off from <n>{callers}</n>', zh: '与 <n>{callers}</n> 不连通' },
+  settings: [],
+};
+
+const busyWorkers: ConditionKind = {
+  name: 'all-busy',
+  text: {
+    en: '{count:its|all} {count} {count:worker is|workers are} busy, and requests wait',
+    zh: '{count} 个工作线程都在忙，请求在排队',
+  },
+  label: { en: 'no free worker', zh: '没有空闲线程' },
+  settings: ['count', 'workers'],
+  mustLast: true,
+};
+
+const busyInstance: ConditionKind = {
+  ...busyWorkers,
+  text: {
+    en: '<n>{instance}</n> is fully busy, and requests wait there',
+    zh: '<n>{instance}</n> 已满负荷，请求在那里排队',
+  },
+  label: { en: '<n>{instance}</n> fully busy', zh: '<n>{instance}</n> 满负荷' },
+};
+
+const busyConnections: ConditionKind = {
+  ...busyWorkers,
+  text: {
+    en: '{count:its|all} {count} {count:connection is|connections are} busy, and queries wait',
+    zh: '{count} 个连接都被占用，查询在排队',
+  },
+  label: { en: 'no free connection', zh: '没有空闲连接' },
+  settings: ['connections'],
+};
+
+const fullPool: ConditionKind = {
+  name: 'full-pool',
+  text: { en: 'calls to {callee} wait for a connection of the pool', zh: '对 {callee} 的调用在等待连接池中的连接' },
+  label: { en: 'waits for its pool', zh: '等待连接池' },
+  settings: ['pool'],
+  mustLast: true,
+};
+
+const openBreaker: ConditionKind = {
+  name: 'open-breaker',
+  text: { en: 'a circuit breaker for {callee} is open', zh: '对 {callee} 的熔断器已打开' },
+  label: { en: 'breaker open', zh: '已熔断' },
+  settings: ['breaker', 'breakerTime'],
+};
+
+type Serving<Of = State> = { readonly node: NodeId; readonly state: Of };
+type Reach = ReturnType<typeof reachableNodes>;
+
+function listServing(worldView: WorldView, nodes: readonly NodeId[]): Serving[] {
+  return nodes.flatMap((node) => {
+    const state = worldView.isPaused(node) ? undefined : stateOf(service, worldView, node);
+    return state && (state.role === 'balancer' || state.phase === 'ready') ? [{ node, state }] : [];
+  });
+}
+
+const isInstance = (serving: Serving): serving is Serving<InstanceState> => serving.state.role !== 'balancer';
+
+function findBusy({ nodes }: Part, instances: readonly Serving<InstanceState>[]): Condition[] {
+  const busy = instances.filter(({ state }) => state.waiting.size > 0 && state.busy.size >= state.workers);
+  if (busy.length === 0) return [];
+  if (busy.length < instances.length) {
+    const kind = { ...busyInstance, settings: busy[0]!.state.role === 'database' ? ['connections'] : ['workers'] };
+    return busy.map(({ node }) => ({ kind, nodes: [node], args: { instance: node } }));
+  }
+  const count = busy.reduce((sum, { state }) => sum + state.workers, 0);
+  return [{ kind: busy[0]!.state.role === 'database' ? busyConnections : busyWorkers, nodes, args: { count } }];
+}
+
+function findAtCaller({ nodes, config }: Part, instances: readonly Serving<InstanceState>[], worldView: WorldView) {
+  const pooled = instances.flatMap(({ state }) =>
+    tableKeys(state.pools).flatMap((to) => (poolFor(state, to).waiting.size > 0 ? partName(worldView, to) : [])),
+  );
+  const broken = instances.flatMap(({ state }) =>
+    state.peers.flatMap(({ openUntil }, at) => (openUntil === null ? [] : config.calls[at]!.part)),
+  );
+  const listFor = (kind: ConditionKind, callees: readonly string[]): Condition[] =>
+    [...new Set(callees)].map((callee) => ({ kind, nodes, args: { callee } }));
+  return [...listFor(fullPool, pooled), ...listFor(openBreaker, broken)];
+}
+
+/** The pairs of a caller and an instance to which its next call may go. A store's client chooses by itself. */
+function listWays(callers: readonly Serving<InstanceState>[], worldView: WorldView) {
+  return callers.flatMap(({ node: from, state }) =>
+    configOf(service, worldView, from)!.calls.flatMap(({ route, nodes, part, shards = 1 }, at) => {
+      const { usable, preferred, connected, primaries } = state.peers[at]!;
+      const size = nodes.length / shards;
+      const leading = Array.from({ length: shards }, (_item, shard) => nodes[shard * size + (primaries[shard] ?? 0)]!);
+      const ofRoute = {
+        random: connected ? [connected] : preferred,
+        key: usable,
+        primary: leading,
+        replicas: [],
+        kv: [],
+      };
+      return ofRoute[route].map((to) => ({ from, to, part }));
+    }),
+  );
+}
+
+function findAtCallee({ name, nodes }: Part, all: ReturnType<typeof listWays>, worldView: WorldView, reach: Reach) {
+  const ways = all.filter(({ part }) => part === name);
+  const isStopped = (node: NodeId): boolean => !worldView.isUp(node) || worldView.isPaused(node);
+  const dead = nodes.filter((node) => isStopped(node) && ways.some(({ to }) => to === node));
+  const cut = ways.filter(({ from, to }) => !isStopped(to) && !reach(from).has(to));
+  const callers = [...new Set(cut.map(({ from }) => from))];
+  const unreached = (caller: NodeId) =>
+    nodes.filter((node) => cut.some(({ from, to }) => from === caller && to === node));
+  const groups = grouped(callers, (caller) => unreached(caller).join());
+  return [
+    ...(dead.length > 0 ? [{ kind: deadInstance, nodes, args: { instances: dead } }] : []),
+    ...[...groups.values()].map((own) => ({
+      kind: cutOff,
+      nodes,
+      args: { callers: own, instances: unreached(own[0]!) },
+    })),
+  ];
+}
+
+export const serviceConditions: ConditionFinder = {
+  on: [...rotationNotes, 'service.breaker-opens', 'service.breaker-closes', 'service.register', 'service.deregister'],
+  isSampled: true,
+  find(worldView) {
+    const reach = reachableNodes(worldView);
+    // A control plane is no instance of its part.
+    const parts = listParts(worldView).filter(({ config }) => config.instances.length === 0);
+    const serving = parts.map(({ nodes }) => listServing(worldView, nodes));
+    const ways = listWays(serving.flat().filter(isInstance), worldView);
+    return parts.flatMap((part, at): Condition[] => {
+      const { nodes, config } = part;
+      const own = serving[at]!;
+      if (own.length === 0) return config.clients.includes(nodes[0]!) ? [] : [{ kind: noInstance, nodes, args: {} }];
+      const instances = own.filter(isInstance);
+      return [
+        ...findAtCallee(part, ways, worldView, reach),
+        ...own.flatMap(({ node, state }) =>
+          state.role === 'balancer' ? findAtBalancer(worldView, node, state, reach(node)) : [],
+        ),
+        ...findBusy(part, instances),
+        ...findAtCaller(part, instances, worldView),
+      ];
+    });
+  },
+};
