@@ -9,8 +9,6 @@ import { headlineSubject } from '../core/kernel/accounts.ts';
 import { protocolsOf } from '../core/kernel/protocols.ts';
 import { parseExpectation } from '../core/model/expectation.ts';
 import type { Scenario } from '../core/model/scenario.ts';
-import { measuredAt, nextEventBy, usualEnd, type End } from './run-to-end.ts';
-import { listUnjudgedWork } from './runs/unjudged-work.ts';
 import type { WrittenWarning } from '../io/scenarios/warnings.ts';
 
 function listArgs(args: NoteArgs): string {
@@ -51,20 +49,6 @@ export function undecidedWarnings({ undecided, halt }: Kernel): WrittenWarning[]
       code: 'not-judged',
       text: `“${invariant}” was not judged: ${undecidedTexts[why]}.`,
     }));
-}
-
-/** What a run that has ended leaves unchecked. */
-export function listRunGaps(kernel: Kernel, end: End): string[] {
-  const usual = usualEnd(kernel.setup.scenario);
-  const hasEventsLeft = (kernel.nextTime ?? Infinity) <= nextEventBy(kernel, usual);
-  const isCutShort = hasEventsLeft || measuredAt(kernel, end) < measuredAt(kernel, usual);
-  const hasLateEvents = kernel.world.intervention < kernel.setup.interventions.length;
-  return [
-    ...(isCutShort || hasLateEvents ? ['The run was stopped before the end of the scenario or its last event.'] : []),
-    ...listUnjudgedWork(kernel, measuredAt(kernel, end)),
-    ...kernel.undecided.map(({ invariant }) => `“${invariant}” was not judged.`),
-    ...unsentWarnings(kernel).map(({ text }) => text),
-  ];
 }
 
 /** Warns if expectations on work are judged on packets, which can all arrive in time while the protocol fails. */

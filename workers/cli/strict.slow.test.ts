@@ -52,6 +52,7 @@ expect: [reliability >= 99.9%]`,
   SUGGESTING: `${bare}expect: [done < 1]\ntry: Crash it\nsuggestion: { set: { users.rate: 10 }, expect: [done > 0] }`,
   UNANSWERED: '{"process":0,"type":"invoke","f":"read","value":null}\n',
   RAFT: 'nodes: 3\nrun: raft\nuntil: 2s\nexpect: [state == healthy]\nevents: [{ at: 1s, crash: [n1, n2] }]',
+  LATE_ACTION: '[{ "at": "1h", "do": { "kind": "restart", "node": "api" } }]',
   OUT: '',
 };
 
@@ -59,10 +60,9 @@ const argsOf = (line: string): string[] =>
   line.split(' ').map((word) => (word in designs ? temporaryFile(`${word}.yaml`, designs[word]!) : word));
 
 test.each([
-  ['run BARE', 'needs "expect"'],
-  ['run LATE_CRASH --until 2s', 'before the end'],
-  ['run LATE_CRASH --events 100', 'before the end'],
-  ['run CRASH_AFTER_END', 'last event'],
+  ['run LATE_CRASH --until 2s', '"crash api" at 7 s never happens'],
+  ['run LATE_CRASH --events 100', 'never happens'],
+  ['run CRASH_AFTER_END', 'never happens'],
   ['run LATE_PAUSE --expect delayP99Ms<300', 'still waits'],
   ['run LATE_PAUSE --expect users.reliability>=99%', 'still waits'],
   ['sweep LATE_PAUSE --vary users.rate=20,30 --seeds 1 --expect delayP99Ms<300', 'still waits'],
@@ -76,18 +76,30 @@ test.each([
   ['weak-spots UNACCEPTED --faults crash --expect state==healthy', 'is missed when api'],
   ['weak-spots UNACCEPTED --faults crash --expect api.instances>=1', 'is missed when api'],
   ['run algorithm-flooding --expect outages==0', 'on packets'],
-  ['sweep LATE_CRASH --vary users.rate=20,30 --seeds 1 --until 2s', 'before the end'],
+  ['sweep LATE_CRASH --vary users.rate=20,30 --seeds 1 --until 2s', 'never happens'],
   ['sweep EARLY_CRASH --vary users.rate=20,30 --seeds 1 --warm-up 4s', 'if the warm-up counts'],
   ['sweep GOOD --limit api.work --set api.work=100ms --seeds 1 --until 4s', 'as it is written'],
-  ['compare GOOD LATE_CRASH --seeds 1..2', 'misses "reliability'],
-  ['compare GOOD BARE --weak-spots --faults crash', 'needs "expect"'],
+  ['compare GOOD LATE_CRASH --seeds 1..2 --until 5s', 'as it is written'],
+  ['run GOOD --until 2s', 'before the end'],
+  ['run DEAD --with LATE_ACTION --expect done>0', 'never happens'],
+  ['run BARE --set users.rate=0.001 --expect outages==0', 'has ended'],
   ['weak-spots LATE_CRASH --faults crash', 'as it is written'],
   ['weak-spots RARE_CALL --faults crash --for 5s', 'Not tested'],
   ['report RAFT --faults crash --for 1s --out OUT', 'as it is written'],
-  ['hunt GOOD --seeds 1 --shard 2/2', '1 of 2 shards'],
-  ['explore paxos-count --depth 2', 'Not complete'],
   ['try SUGGESTING', 'as it is written'],
+])('`%s` has expectations, and fails as incomplete', async (line, why) => {
+  const { status, error } = await say(argsOf(line));
+  expect(error).toMatch(new RegExp(`Not met: .*${why}`));
+  expect(status).toBe(1);
+});
+
+test.each([
+  ['run BARE', 'needs "expect"'],
+  ['compare GOOD BARE --weak-spots --faults crash', 'needs "expect"'],
+  ['hunt BARE --seeds 1 --shard 2/2', '1 of 2 shards'],
+  ['explore paxos-count --depth 2', 'Not complete'],
   ['check UNANSWERED', 'nothing to check'],
+  ['sweep BARE --limit api.work --set api.work=100ms --seeds 1 --until 4s', 'as it is written'],
 ])('`%s` fails only with --strict', async (line, why) => {
   expect(await say(argsOf(line))).toEqual(expect.objectContaining({ status: 0 }));
   const { status, error } = await say(argsOf(`${line} --strict`));
@@ -120,15 +132,17 @@ test('a request log that a rate replaces is named as having no effect', async ()
   expect((await say(args)).error).not.toContain('users.trace has no effect');
 });
 
-test('compare fails where the second design misses --expect', async () => {
-  expect((await say(argsOf('compare GOOD LATE_CRASH --seeds 1..2 --expect failed==0'))).status).toBe(1);
-});
+test.each(['LATE_CRASH', 'DEAD --expect failed==0'])(
+  'compare fails where the second design, %s, misses',
+  async (second) => {
+    expect((await say(argsOf(`compare GOOD ${second} --seeds 1..2`))).status).toBe(1);
+  },
+);
 
-test('a recording that misses its expectation fails a strict replay', async () => {
+test('a recording that misses its expectation fails its replay', async () => {
   const file = temporaryFile('failure.json', '');
   await say([...argsOf('hunt LATE_CRASH --seeds 1 --faults none --out'), file]);
-  expect((await say(['replay', file])).status).toBe(0);
-  expect(await say(['replay', file, '--strict'])).toMatchObject({
+  expect(await say(['replay', file])).toMatchObject({
     status: 1,
     error: expect.stringContaining('The recorded run misses'),
   });
@@ -151,15 +165,15 @@ describe.each([
     expect(await statusOf(...shards, '--expect', 'delayP99Ms<1')).toBe(1);
   });
 
-  test('needs all shards for --strict, and no option that it would ignore', async () => {
+  test('needs all shards, and with --strict no option that it would ignore', async () => {
     const shards = await shardsOf('GOOD');
     expect(await statusOf(...shards, '--strict')).toBe(0);
-    expect(await statusOf(shards[0]!, '--strict')).toBe(1);
+    expect(await statusOf(shards[0]!)).toBe(1);
     expect(await statusOf(...shards, '--strict', '--seeds', '1..9')).toBe(2);
   });
 
-  test.each(['BARE', 'LATE_CRASH'])('fails %s with --strict', async (design) => {
-    expect(await statusOf(...(await shardsOf(design)), '--strict')).toBe(1);
+  test.each([['BARE', '--strict'], ['LATE_CRASH']])('fails %s', async (design, ...flags) => {
+    expect(await statusOf(...(await shardsOf(design)), ...flags)).toBe(1);
   });
 });
 

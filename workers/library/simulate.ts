@@ -1,3 +1,5 @@
+import { findVerdict } from '../analysis/expectations/verdict.ts';
+import { finish } from '../core/util/finish.ts';
 import { slices, summaryOf, usualEnd, type End } from '../analysis/run-to-end.ts';
 import { packetWarnings, undecidedWarnings } from '../analysis/verdicts.ts';
 import type { Kernel } from '../core/kernel/kernel.ts';
@@ -14,13 +16,15 @@ class SteppedRun<State> implements Simulation<State> {
   readonly #prepared: Prepared;
   readonly #kernel: Kernel;
   readonly #digest: Digest | null;
+  readonly #isSeedGiven: boolean;
   /** Shared with the kernel, which reads its next intervention from this array; `inject` changes it in place. */
   readonly #interventions: AddressedIntervention[];
   /** Everything passed to `inject` so far, as `events` entries of a short-form scenario. */
   readonly #injected: object[] = [];
   #now: Nanoseconds = 0;
 
-  constructor(ready: Prepared, digest: Digest | null) {
+  constructor(ready: Prepared, digest: Digest | null, isSeedGiven: boolean) {
+    this.#isSeedGiven = isSeedGiven;
     this.#prepared = ready;
     this.#digest = digest;
     this.#interventions = [...ready.scenario.interventions];
@@ -96,6 +100,7 @@ class SteppedRun<State> implements Simulation<State> {
     while (!run.next().done);
     return {
       ...summaryOf(scenario, kernel, null, end),
+      expectations: finish(findVerdict(kernel, end, this.#isSeedGiven)).expectations,
       digest: this.#digest?.value() ?? '',
       warnings: [...warnings, ...undecidedWarnings(kernel), ...packetWarnings(scenario, registry)],
       states: this.states,
@@ -107,5 +112,6 @@ export async function start<State>(
   protocol: Runnable<State>,
   { digest = true, ...options }: RunOptions,
 ): Promise<Simulation<State>> {
-  return new SteppedRun(await prepareScenario(protocol, options), digest ? new Digest() : null);
+  const prepared = await prepareScenario(protocol, options);
+  return new SteppedRun(prepared, digest ? new Digest() : null, options.seed !== undefined);
 }

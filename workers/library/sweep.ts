@@ -13,7 +13,7 @@ export async function sweep<State>(
   const seeds = seedsOf(wanted);
   const varied = Object.entries(vary).map(([name, values]) => ({ name, values: String(values) }));
   const axes = readAxes(scenario, varied, seeds.length, registry);
-  const method = { until: null, warmUp: readWarmUp(warmUp) };
+  const method = { until: null, warmUp: readWarmUp(warmUp), firstSeed: seeds[0]! };
   const runs = pointsOf(axes).flatMap(({ settings }, point) => {
     const atPoint = applySettings(scenario, { set: settings }, registry);
     return seeds.map((seed) => ({ point, seed, ...measure({ ...atPoint, seed }, registry, method) }));

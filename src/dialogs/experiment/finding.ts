@@ -34,6 +34,7 @@ function wordExpectation(expectation: string): string {
 }
 
 export function describeLimit(found: Limit, setting: string, text: Translate, language: 'en' | 'zh'): string {
+  if (found.restsOnDefaults) return explainLimit(found, language).join(' ');
   const { isHighest, label, throughputPerS, requestsPerS, beyond, band } = found;
   const holds = beyond === null ? 'everywhere' : isHighest ? 'up-to' : 'down-to';
   const missed = beyond?.missed.filter((each) => each !== KEEPS_UP).map(wordExpectation) ?? [];

@@ -4,7 +4,7 @@ import {
   searchCapacity,
   withoutFailures,
 } from '../../../workers/analysis/weak-spots/report/capacity.ts';
-import { restsOnDefaults } from '../../../workers/analysis/weak-spots/report/defaults.ts';
+import { restsOnDefaults } from '../../../workers/analysis/sweep/report/defaults.ts';
 import { compareTrials, estimateRemainingMs } from '../../../workers/analysis/weak-spots/report/progress.ts';
 import { rankSpots } from '../../../workers/analysis/weak-spots/report/ranking.ts';
 import { isFixable, listRows } from '../../../workers/analysis/weak-spots/report/rows.ts';

@@ -13,7 +13,7 @@ import type { Catalog } from '../../protocols/catalog.ts';
 import { UNTITLED } from '../../io/scenarios/short/expand.ts';
 import type { Runnable } from '../runs/run.ts';
 import { describeCapacity } from '../weak-spots/report/capacity.ts';
-import { restsOnDefaults } from '../weak-spots/report/defaults.ts';
+import { restsOnDefaults } from '../sweep/report/defaults.ts';
 import { listRows } from '../weak-spots/report/rows.ts';
 import { translator } from '../../core/model/presentation/language.ts';
 import { Sentences } from '../weak-spots/report/sentences.ts';

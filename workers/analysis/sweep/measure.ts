@@ -2,7 +2,7 @@
 import type { Measurement, SweepMethod, WarmUp } from '../../core/contract/sweep.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Setup } from '../../core/kernel/world.ts';
-import { parseExpectation } from '../../core/model/expectation.ts';
+import { parseExpectation, type JudgedExpectation } from '../../core/model/expectation.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
@@ -19,7 +19,11 @@ import { CapacityRun, keepsItsLength, listUnserved } from './capacity-run.ts';
 import { expectsUsual } from './report/limit.ts';
 import { startSteadily } from './steady-start.ts';
 import { isSteady } from './steady-state.ts';
-import { listRunGaps } from '../verdicts.ts';
+import { finish } from '../../core/util/finish.ts';
+import { judgeOverSeeds, type SampledRun } from '../expectations/further-seeds.ts';
+import { listRunGaps, sentencesOf } from '../expectations/gaps.ts';
+import { allowsNone, readOutcomes } from '../expectations/sample.ts';
+import { hasTooFew, isSimulated, sampleRun, withCount } from '../expectations/verdict.ts';
 
 /** The totals from the start of the run up to a time. */
 type Snapshot = Totals & { readonly time: Nanoseconds };
@@ -115,19 +119,31 @@ function startByMethod(scenario: Scenario, registry: Registry, method: SweepMeth
 
 const allMissed = ({ expect }: Scenario): Pick<Measurement, 'missed'> => (expect ? { missed: expect } : {});
 
-function findGaps(kernel: Kernel, end: End, { isOfCapacity }: SweepMethod, missed: readonly string[]) {
+function findGaps(kernel: Kernel, end: End, { isOfCapacity, isOfLimit }: SweepMethod, missed: readonly string[]) {
   if (isOfCapacity || missed.length > 0) return {};
-  const hidden = judgeRun(kernel, measuredAt(kernel, end)).filter(({ met }) => !met);
-  const gaps = [...listRunGaps(kernel, end), ...hidden.map(({ text }) => `"${text}" is missed if the warm-up counts.`)];
+  // A search goes to the edge, where any request more or less tips the verdict.
+  const hidden = isOfLimit ? [] : judgeRun(kernel, measuredAt(kernel, end)).filter(({ met }) => !met);
+  const ofRun = sentencesOf(listRunGaps(kernel, end));
+  const gaps = [...ofRun, ...hidden.map(({ text }) => `"${text}" is missed if the warm-up counts.`)];
   return gaps.length > 0 ? { gaps } : {};
 }
 
-export function measure(scenario: Scenario, registry: Registry, method: SweepMethod): Measurement {
+/** `scarce`: the verdicts that rest on too few requests. */
+type MeasuredSeed = {
+  readonly measurement: Measurement;
+  readonly run: SampledRun;
+  readonly scarce: readonly JudgedExpectation[];
+};
+
+function measureSeed(scenario: Scenario, registry: Registry, method: SweepMethod): MeasuredSeed {
   const { kernel, isWarmed } = startByMethod(scenario, registry, method);
   const recorder = method.isCompared && new WorkRecorder(kernel, { from: 0, to: Infinity });
   const { snapshots, end, hasKeptUp, capacity } = runByMethod(kernel, method);
   const violation = kernel.world.violations[0]?.invariant ?? null;
-  if (kernel.halt) return { metrics: {}, steady: null, violation, halted: kernel.halt.key, ...allMissed(scenario) };
+  if (kernel.halt) {
+    const measurement = { metrics: {}, steady: null, violation, halted: kernel.halt.key, ...allMissed(scenario) };
+    return { measurement, run: sampleRun(kernel, 0, judgeRun(kernel, 0)), scarce: [] };
+  }
   const measured = snapshots.slice(endOfWarmUp(snapshots, method.warmUp));
   const [first, last] = [measured[0]!, measured.at(-1)!];
   // Work that is overdue at the end counts, whenever it was offered.
@@ -144,7 +160,7 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
   const missed = judged.filter(({ met }) => !met).map(({ text }) => text);
   if (missed.length === 0 && method.start && expectsUsual(scenario)) missed.push(...listUnserved(kernel));
   const steady = isSteady(measured.map(({ delays }) => ({ count: delays.histogram.count, sum: delays.sum })));
-  return {
+  const measurement = {
     ...(capacity && { capacity: { ...capacity, isWarmed, ...(limit && { limit: limit.name }) } }),
     ...(bottleneck && { bottleneck: bottleneck.name }),
     ...(cause && warning && { cause: writeBottleneck(warning) }),
@@ -161,5 +177,35 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
     steady: hasKeptUp && steady === null ? null : (hasKeptUp ?? steady),
     violation,
     halted: null,
+  };
+  const run = sampleRun(kernel, time, judged, (text) =>
+    parseExpectation(text)!.name in headline ? outcomes : readOutcomes(kernel, time, text),
+  );
+  const scarce = isSimulated(kernel) ? judged.map((each) => withCount(each, run)).filter(hasTooFew) : [];
+  return { measurement, run, scarce };
+}
+
+/** Measures one run. With `firstSeed`, its verdicts may rest on further seeds; its figures never do. */
+export function measure(scenario: Scenario, registry: Registry, method: SweepMethod): Measurement {
+  const { measurement, run, scarce } = measureSeed(scenario, registry, method);
+  const { firstSeed, isOfLimit, isPilot } = method;
+  const open = scarce.filter(({ text, met }) => met || (isOfLimit && !allowsNone(text))).map(({ text }) => text);
+  if (firstSeed === undefined || isPilot || open.length === 0) return measurement;
+  const missed = measurement.missed!.filter((text) => !open.includes(text));
+  const hasFailed = missed.length > 0 || (method.isOfCapacity && measurement.steady === false);
+  if (isOfLimit && hasFailed) return measurement;
+  if (scenario.seed !== firstSeed) return { ...measurement, missed };
+  function* runSeed(seed: number) {
+    yield;
+    return measureSeed({ ...scenario, seed }, registry, method).run;
+  }
+  const pooled = finish(judgeOverSeeds(open, { ...run, seed: firstSeed }, runSeed));
+  const gaps = [...(measurement.gaps ?? []), ...pooled.flatMap(({ incomplete }) => incomplete ?? [])];
+  const missedTogether = pooled.filter(({ met, incomplete }) => !met && incomplete === undefined);
+  return {
+    ...measurement,
+    missed: [...missed, ...missedTogether.map(({ text }) => text)],
+    pooled,
+    ...(gaps.length > 0 && { gaps }),
   };
 }

@@ -135,7 +135,7 @@ export function planSweep(scenario: Scenario, request: Omit<SweepRequest, 'scena
   for (const { settings } of pointsOf(axes)) applySettings(scenario, { set: settings }, registry);
   for (const text of request.expect ?? []) checkExpectation(text, scenario, registry, 'expect');
   const until = request.until.trim() === '' ? null : readUntil(request.until);
-  return { axes, until, warmUp: readWarmUp(request.warmUp) };
+  return { axes, until, warmUp: readWarmUp(request.warmUp), firstSeed: 1 };
 }
 
 const suggestions: { readonly [name: string]: string } = {

@@ -168,5 +168,5 @@ export async function explore(context: Context, name: string, options: ExploreOp
   if (options.out !== undefined) terminal.fail(`netsplit: ${noEffect('--out', 'without a violation')}`);
   if (found.interrupted) return interruptedStatus(signal);
   const unchecked = found.checks === 0 && 'There is nothing to check: no invariant is judged on a state.';
-  return strictStatus([unchecked, ...open.map(({ text }) => text)], options, terminal);
+  return strictStatus([unchecked, ...open.map(({ text }) => text)], { ...options, expect: scenario.expect }, terminal);
 }

@@ -1,4 +1,5 @@
 /** Sweeps: runs of one scenario over the values of one or two settings, and over seeds. */
+import type { JudgedExpectation } from '../model/expectation.ts';
 import type { HeadlineUnit } from '../model/headline.ts';
 import type { InEachLanguage } from '../model/presentation/language.ts';
 import type { Prediction } from '../model/prediction.ts';
@@ -40,6 +41,10 @@ export type SweepMethod = {
   readonly isPilot?: boolean;
   /** The run is compared with another, so each group's work is recorded. */
   readonly isCompared?: boolean;
+  /** The run of this seed brings in further seeds for an expectation that has too few requests. */
+  readonly firstSeed?: number;
+  /** The run is part of a search for a limit. There too few requests decide nothing, not even a miss. */
+  readonly isOfLimit?: boolean;
 };
 
 /** The inputs of the page's sweep form, as typed. An empty `until` means the scenario's own end time. */
@@ -72,6 +77,8 @@ export type Measurement = {
    * none.
    */
   readonly missed?: readonly string[];
+  /** The verdicts for which further seeds have run. */
+  readonly pooled?: readonly JudgedExpectation[];
   /** What the run has left unchecked, in English sentences. */
   readonly gaps?: readonly string[];
   /** For a system of services: the place of its cause, or else its limit; and the cause in words. */
@@ -123,6 +130,8 @@ export type Limit = {
   /** Whether that load also holds from empty caches and the first instances. Absent without a cache or an autoscaler. */
   readonly startsCold?: boolean;
   readonly isWarmed?: boolean;
+  /** There is no `value`, since an imported system still has its default times of work. */
+  readonly restsOnDefaults?: true;
   readonly beyond: {
     readonly value: number;
     readonly label: string;

@@ -18,7 +18,7 @@ import { EVERY_LAYER, hasLeadersAbove } from '../model/presentation/layers.ts';
 import { getOrInsert } from '../util/map.ts';
 import { tableValues } from '../util/table.ts';
 import type { Nanoseconds } from '../model/time.ts';
-import { createAccounts, headlineSubject, reportWork, type AccountFold } from './accounts.ts';
+import { createAccounts, headlineSubject, namedGroups, reportWork, type AccountFold } from './accounts.ts';
 import { Checks, haltAtMistake, violate } from './checks.ts';
 import { ConditionFold } from './conditions.ts';
 import { protocolsOf } from './protocols.ts';
@@ -251,6 +251,13 @@ export class Folds {
    */
   outcomes(world: World, time = world.time): Outcomes {
     return sumOutcomes(this.#countedGroups(world, time).map(({ whole }) => whole));
+  }
+
+  /** The same for one of the groups of `report`; null if it has none of this name. */
+  outcomesOfGroup(world: World, time: Nanoseconds, name: string): Outcomes | null {
+    const readings = this.judgedAccounts(world).map(({ account }) => this.#readAccount(world, account, time));
+    const parts = namedGroups(readings).get(name);
+    return parts ? sumOutcomes(parts.map(({ whole }) => whole)) : null;
   }
 
   /**

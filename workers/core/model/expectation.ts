@@ -31,6 +31,10 @@ export type JudgedExpectation = {
   readonly text: string;
   readonly value: number | string | null;
   readonly met: boolean;
+  /** For a share or a percentile: the requests or messages that `value` rests on, in so many seeds, and those needed. */
+  readonly sample?: { readonly count: number; readonly needed: number; readonly seeds: number };
+  /** Why the assertion is not met although `value` satisfies it: what was left unchecked, in English. */
+  readonly incomplete?: string;
 };
 
 export const EXPECTATIONS_MAX = 100;

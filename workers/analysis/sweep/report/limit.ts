@@ -7,6 +7,7 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import { quantityOf, writeQuantity } from '../../../core/model/units.ts';
 import { objectIn, type JsonObject } from '../../../core/util/json.ts';
 import { BAND_CURVES, findSteadyLoad, isUnlimited, listBandSettings, type BandCurve } from './prediction.ts';
+import { restsOnDefaults } from './defaults.ts';
 import { LOAD_MAX, solveForLoad } from './solve.ts';
 
 export const RELIABILITY_MIN = 0.99;
@@ -39,7 +40,9 @@ const RATE = /(^|\.)(scale|load|rate)$/;
 const WORK = /(^|\.)work$/;
 
 type Run = Measurement & { readonly seed: number };
-export type RunKind = Partial<Pick<SweepMethod, 'isOfCapacity' | 'start' | 'isPilot' | 'warmUp'>>;
+export type RunKind = Partial<
+  Pick<SweepMethod, 'isOfCapacity' | 'start' | 'isPilot' | 'warmUp' | 'firstSeed' | 'isOfLimit'>
+>;
 /** Runs each of the seeds. Null for settings that the scenario refuses, and after an interruption. */
 export type MeasureSeeds = (
   set: JsonObject,
@@ -280,11 +283,13 @@ export class LimitSearch {
   /** The setting scales all of that load. */
   readonly #isSolvable: boolean;
   readonly #expectsUsual: boolean;
+  readonly #scenario: Scenario;
   #startsCold: boolean | undefined;
 
   /** @param fixed the settings that the user has given, which are no longer assumed */
   constructor(parameter: Parameter, scenario: Scenario, fixed: readonly string[] = []) {
     this.#parameter = parameter;
+    this.#scenario = scenario;
     const document = scenario.source?.document ?? {};
     this.#loaded = RATE.test(parameter.name) ? document : {};
     this.#steadyLoad = Object.fromEntries(
@@ -316,10 +321,17 @@ export class LimitSearch {
     return limit.requestsPerS ?? (rate ? roundRate((rate * value) / tried) : undefined);
   }
 
+  /** The limit of a time of work is the one that needs no measured time. */
+  #restsOnDefaults(limiting?: string | null): boolean {
+    return !WORK.test(this.#parameter.name) && restsOnDefaults(this.#scenario, limiting);
+  }
+
   /** @param areSeedsGiven otherwise a capacity that can be solved for takes only the first seed */
   async run(seeds: readonly number[], measure: MeasureSeeds, areSeedsGiven = true): Promise<void> {
+    if (this.#restsOnDefaults()) return;
     const isOfCapacity = [RATE, WORK, CAPACITY].some((names) => names.test(this.#parameter.name));
-    const usual: RunKind = { isOfCapacity, ...(this.#isSteady && { start: 'warm' }) };
+    const ofSeeds = { firstSeed: seeds[0]!, isOfLimit: true };
+    const usual: RunKind = { isOfCapacity, ...ofSeeds, ...(this.#isSteady && { start: 'warm' }) };
     const saturation = isUnlimited(this.#loaded) ? Infinity : (predict(this.#loaded)?.limit?.requestsPerS ?? 0);
     const measureOn =
       (curve: BandCurve): MeasureValue =>
@@ -358,6 +370,11 @@ export class LimitSearch {
       ),
     );
     const along = { name: parameter.name, values };
+    const { name, isHighest, beyond } = searches.assumed.limit;
+    if (this.#restsOnDefaults(beyond?.bottleneck)) {
+      const none = { value: null, label: null, throughputPerS: null, restsOnDefaults: true } as const;
+      return { axes: [along], runs, limit: { name, isHighest, beyond, ...none } };
+    }
     const startsCold = this.#startsCold;
     const limit = { ...searches.assumed.limit, ...(startsCold !== undefined && { startsCold }) };
     const prediction = predict(this.#loaded, limit.requestsPerS);

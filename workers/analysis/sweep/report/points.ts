@@ -83,7 +83,7 @@ export function isDeterministic(points: readonly Point[], metrics: readonly stri
 export function valuesMeeting(axes: readonly SweepAxis[], points: readonly Point[], text: string): string[][] {
   const { length } = axes[0]!.values;
   const meets = ({ runs }: Point): boolean =>
-    runs.length > 0 && runs.every(({ missed }) => missed?.includes(text) === false);
+    runs.length > 0 && runs.every(({ missed, gaps }) => missed?.includes(text) === false && !gaps);
   return Array.from({ length: points.length / length }, (_, curve) =>
     points
       .slice(curve * length, (curve + 1) * length)

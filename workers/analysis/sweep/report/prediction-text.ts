@@ -29,8 +29,10 @@ export function introduceNeeds({ requestsPerS }: Prediction, language: Language)
 }
 
 /** Why no value holds, or what goes wrong beyond the last one if nothing saturates; and how the runs' start matters. */
-export function explainLimit({ value, beyond, startsCold, isWarmed }: Limit, language: Language): string[] {
+export function explainLimit(limit: Limit, language: Language): string[] {
+  const { value, beyond, startsCold, isWarmed } = limit;
   const text = wordsIn(language);
+  if (limit.restsOnDefaults) return [text('limit.defaults')];
   return [
     ...(beyond?.cause ? [text('limit.cause', { cause: beyond.cause[language] })] : []),
     ...(value === null && isWarmed ? [text('limit.warm')] : []),

@@ -56,7 +56,6 @@ function describeRate({ limit, expect }: Capacity, language: Language): string {
 }
 
 export function describeCapacity(capacity: Capacity, language: Language): string {
-  return [describeRate(capacity, language), ...explainLimit(capacity.limit, language)].join(
-    language === 'zh' ? '' : ' ',
-  );
+  const rate = capacity.limit.restsOnDefaults ? [] : [describeRate(capacity, language)];
+  return [...rate, ...explainLimit(capacity.limit, language)].join(language === 'zh' ? '' : ' ');
 }

@@ -176,14 +176,13 @@ function tableText(names: readonly string[], compared: Compared, seeds: string, 
   return layout.table([`mean of seeds ${seeds}`, ...names, 'difference (95% interval)'], rows);
 }
 
-/** A file's own expectations and invariants count only with `--strict`: a comparison often shows a bad design. */
+/** Only the second design is checked: a comparison often begins with a bad one. */
 async function judgeSecond(design: Design, pairs: readonly RunPair[], options: CompareOptions, context: Context) {
   const runs = runsOf(pairs, 1);
-  const isMissed = runs.some(({ missed }) => missed?.some((text) => options.expect?.includes(text)));
-  if (isMissed || pairs.flat().some(({ halted }) => halted !== null)) return 1;
-  const { gaps = [] } = await describeCheck(design, options, context);
+  if (runs.some(({ missed = [] }) => missed.length > 0) || pairs.flat().some(({ halted }) => halted !== null)) return 1;
+  const { expect, gaps } = await describeCheck(design, context);
   const ofRuns = [...remarksOn(design.name, runs), ...runs.flatMap((run) => run.gaps ?? [])];
-  return strictStatus([...ofRuns, ...gaps], options, context.terminal);
+  return strictStatus([...ofRuns, ...gaps], { ...options, expect }, context.terminal);
 }
 
 /** Runs two scenarios on the same seeds, and says how their figures differ. */

@@ -126,7 +126,7 @@ async function hunted(name: string, options: HuntOptions, context: Context): Pro
     faults: faults.slice(),
     effort,
     ...(wasInterrupted && { interrupted: true }),
-    ...(await describeCheck({ scenario, registry }, options, context)),
+    ...(await describeCheck({ scenario, registry }, context)),
     ...found,
     seconds,
     seedsPerSecond: rate(found.tried, seconds),

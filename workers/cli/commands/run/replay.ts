@@ -122,6 +122,6 @@ export async function replay(context: Context, name: string, options: ReplayOpti
     options.json ? jsonText(result) : table(['scenario', result.scenario], rows) + (sentences && `${sentences}\n`),
   );
   if (!result.same) return 1;
-  const own = options.strict ? await judgeAsWritten(loaded, context, 'The recorded run') : [];
-  return strictStatus([...gaps, ...own], options, terminal);
+  const own = await judgeAsWritten(loaded, context, { subject: 'The recorded run', isSeedGiven: true });
+  return strictStatus([...gaps, ...own], { ...options, expect: loaded.scenario.expect }, terminal);
 }

@@ -3,7 +3,7 @@ import { describeBottleneck } from '../../../protocols/systems/service/load/syst
 import { writeBottleneck } from '../../../protocols/systems/service/load/words.ts';
 import type { summaryOf } from '../../../analysis/run-to-end.ts';
 import { explainViolation } from '../../../analysis/verdicts.ts';
-import type { JudgedExpectation } from '../../../core/model/expectation.ts';
+import { verdictLine } from '../shared/verdict-lines.ts';
 import {
   hasEndedWithoutOutcome,
   overdueWord,
@@ -177,12 +177,6 @@ function bottleneckLines({ cause, otherCauses, warning }: SystemLoad): readonly 
   return warning ? [`${writeBottleneck(warning).en}.`] : [];
 }
 
-function expectationLine({ text, value, met }: JudgedExpectation, report: WorkReport): string {
-  const groups = report.groups.map(({ name }) => name);
-  const missing = `no such value in this run${groups.length > 0 ? `; its groups are ${groups.join(', ')}` : ''}`;
-  return `${met ? 'Met' : 'Missed'}: ${text} (${value === null ? missing : rounded(value)}).`;
-}
-
 function answerLines(summary: Summary, kernel: Kernel, report: WorkReport): readonly string[] {
   const { violations, losses, unknown, expectations, halted, time } = summary;
   const { subject } = kernel.folds;
@@ -207,7 +201,7 @@ function answerLines(summary: Summary, kernel: Kernel, report: WorkReport): read
     ...outages.slice(0, OUTAGES_MAX).map((outage) => outageLine(outage, kernel, report)),
     ...(outages.length > OUTAGES_MAX ? [`${outages.length - OUTAGES_MAX} more outages are in --json.`] : []),
     ...(system ? bottleneckLines(system) : []),
-    ...expectations.map((judged) => expectationLine(judged, report)),
+    ...expectations.map((judged) => verdictLine(judged, unit, Object.keys(summary.groups))),
   ];
 }
 

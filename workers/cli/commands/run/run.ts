@@ -8,14 +8,14 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { nativeDigest, runUntilInterrupted } from '../shared/execution.ts';
 import { measuredAt, nextEventBy, summaryOf, usualEnd, type End } from '../../../analysis/run-to-end.ts';
 import { duration, findRun, inputsOf, wholeNumber } from '../../system/input.ts';
-import { interruptedStatus } from '../../system/interrupt.ts';
+import { interruptedStatus, isInterrupted } from '../../system/interrupt.ts';
 import { checkOutputs, emptyFileText, writeFile } from '../../system/output.ts';
 import { networkWarnings } from './replay.ts';
 import { addedInterventions, prepared, type ScenarioOptions } from '../shared/prepare.ts';
 import { CommandError, jsonText, type Terminal } from '../../system/terminal.ts';
 import { StepsReader, stepRecorderOf } from '../../../analysis/steps.ts';
 import { checkFormat, stepsWarnings, writeSteps, type StepsOptions } from '../shared/steps.ts';
-import { listRunGaps, packetWarnings, undecidedWarnings, unsentWarnings } from '../../../analysis/verdicts.ts';
+import { packetWarnings, undecidedWarnings, unsentWarnings } from '../../../analysis/verdicts.ts';
 import { captureOptionsOf, warnOfUnusedMask, type CaptureFlags } from '../shared/capture-options.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
 import { summaryText } from './run-summary.ts';
@@ -25,8 +25,10 @@ import type { Catalog } from '../../../protocols/catalog.ts';
 import type { Recording } from '../../../service/contract.ts';
 import { strictStatus, type StrictOptions } from '../../system/strict.ts';
 import { noEffect } from '../../unused-options.ts';
-import { listScenarioGaps } from '../shared/gaps.ts';
-import { hasUnreadRequests, isRecorded } from '../../../analysis/figures.ts';
+import { findVerdict, type Verdict } from '../../../analysis/expectations/verdict.ts';
+import { withGaps } from '../../../analysis/expectations/gaps.ts';
+import { verdictLine } from '../shared/verdict-lines.ts';
+import { hasUnreadRequests, isRecorded, judgeRun } from '../../../analysis/figures.ts';
 import { kernelOf } from '../../../analysis/runs/run.ts';
 import type { Example } from '../../../core/contract/follow.ts';
 import { inOrder } from '../../../core/model/intervention.ts';
@@ -94,11 +96,25 @@ async function runIntoFiles(
 const writesEvents = (options: RunOptions): boolean =>
   Object.values(outputsOf(options)).some((file) => file !== undefined);
 
-function interruptedText(events: number, options: RunOptions): string {
-  const advice = writesEvents(options)
-    ? `; no file was created or replaced (--events ${events} writes the run up to here)`
-    : '';
+function interruptedText(events: number, lacksFiles: boolean): string {
+  const advice = lacksFiles ? `; no file was created or replaced (--events ${events} writes the run up to here)` : '';
   return `netsplit: interrupted after ${events} events: the result is partial${advice}`;
+}
+
+const INTERRUPTED = { text: 'The command was interrupted.' };
+
+/** @returns null after an interruption */
+async function judgeUntilInterrupted(
+  kernel: Kernel,
+  end: End,
+  isSeedGiven: boolean,
+  signal: AbortSignal | undefined,
+): Promise<Verdict | null> {
+  const judging = findVerdict(kernel, end, isSeedGiven);
+  for (let next = judging.next(); ; next = judging.next()) {
+    if (next.done) return next.value;
+    if (await isInterrupted(signal)) return null;
+  }
 }
 
 /** Without `--until` and `--events` a run ends at its horizon or at rest, but not before a recording's playhead. */
@@ -191,23 +207,32 @@ export async function run(
   const following = await loadFollowing(options, kernel, catalog);
   const signal = context.signal();
   const reader = stepsReaderOf(kernel, options);
-  const { digest, interrupted, stopped } = await runIntoFiles(kernel, end, options, terminal, signal, reader);
+  const {
+    digest,
+    interrupted: isPartial,
+    stopped,
+  } = await runIntoFiles(kernel, end, options, terminal, signal, reader);
+  const isSeedGiven = options.seed !== undefined || recording !== undefined;
+  const verdict = isPartial ? null : await judgeUntilInterrupted(kernel, end, isSeedGiven, signal);
+  const interrupted = verdict === null;
   const steps = reader?.read(kernel);
   warnings.push(...warnAtEnd(kernel, end, steps, terminal));
   const partial = { ...(interrupted && { interrupted }), ...(kernel.halt && { halted: true }) };
   const time = measuredAt(kernel, end);
   const followed = interrupted ? undefined : following?.followUpTo(time);
-  const summary = { ...summaryOf(scenario, kernel, digest, end), warnings, ...partial, followed };
+  const expectations = verdict?.expectations ?? judgeRun(kernel, time).map((each) => withGaps(each, [INTERRUPTED]));
+  const summary = { ...summaryOf(scenario, kernel, digest, end), expectations, warnings, ...partial, followed };
   if (steps) await writeSteps(steps, summary, summary.violations, options, terminal);
   else if (options.json) await terminal.write(jsonText(summary));
   else await terminal.write(summaryText(summary, kernel, time) + (following?.followedText(followed) ?? ''));
   if (stopped) throw stopped;
-  if (interrupted) terminal.fail(interruptedText(summary.events, options));
-  const missed = interrupted ? [] : summary.expectations.filter(({ met }) => !met);
-  for (const { text } of steps ? missed : []) terminal.fail(`netsplit: Missed: ${text}.`);
+  if (interrupted) terminal.fail(interruptedText(summary.events, isPartial && writesEvents(options)));
+  const missed = interrupted ? [] : expectations.filter(({ met, incomplete }) => !met && incomplete === undefined);
+  for (const each of steps ? missed : [])
+    terminal.fail(`netsplit: ${verdictLine(each, kernel.folds.subject.unit, [])}`);
   if (summary.violations.length + missed.length > 0) return 1;
-  if (interrupted) return interruptedStatus(signal);
-  return strictStatus([...listScenarioGaps({ scenario, registry }), ...listRunGaps(kernel, end)], options, terminal);
+  if (!verdict) return interruptedStatus(signal);
+  return strictStatus(verdict.gaps, { ...options, expect: scenario.expect }, terminal);
 }
 
 /** Loads the code of `--follow` only on demand: it needs all protocols' texts, which add a third to a run's memory. */

@@ -146,7 +146,11 @@ export async function trySuggestion(context: Context, name: string, options: Try
       : reportText(document.answer, question, answered, keySteps) + searchHint(name, question),
   );
   if (results.some(({ met }) => !met)) return 1;
-  const gapsAsWritten = options.strict ? await judgeAsWritten(run, context) : [];
-  const unchecked = results.length === 0 && 'There is nothing to check: the suggestion has no "expect".';
-  return strictStatus([unchecked, ...gapsAsWritten], options, terminal);
+  const isSeedGiven = options.seed !== undefined;
+  const acted = { ...scenario, interventions: [...scenario.interventions, ...addedInterventions(options.with, run)] };
+  const subject = last ? { subject: 'With the actions of --with, the scenario' } : {};
+  const gaps = await judgeAsWritten({ scenario: acted, registry }, context, { ...subject, isSeedGiven });
+  const isEmpty = results.length === 0 && !scenario.expect?.length;
+  const unchecked = isEmpty && 'There is nothing to check: the suggestion has no "expect".';
+  return strictStatus([unchecked, ...gaps], { ...options, expect: scenario.expect }, terminal);
 }

@@ -208,7 +208,7 @@ export function mergedShards<Result extends Sharded>(
 export function searchStatus(
   { shards, shardCount, interrupted, expect = [], gaps = [] }: Sharded,
   ownGaps: readonly (string | false)[],
-  options: StrictOptions & { readonly expect?: readonly string[] },
+  options: StrictOptions & { readonly expect?: readonly string[]; readonly merge?: readonly string[] },
   { terminal, signal }: Context,
 ): number {
   const isJudged = (text: string) => expect.some((each) => isSameJson(parseExpectation(each), parseExpectation(text)));
@@ -220,6 +220,8 @@ export function searchStatus(
   }
   if (unjudged.length > 0) return 1;
   if (interrupted) return interruptedStatus(signal());
-  const missing = shards.length < shardCount && `The result holds only ${shards.length} of ${shardCount} shards.`;
-  return strictStatus([missing, ...gaps, ...ownGaps], options, terminal);
+  // A shard has done all that it was asked for.
+  const isShort = shards.length < shardCount && (options.merge !== undefined || options.strict === true);
+  const missing = isShort && `The result holds only ${shards.length} of ${shardCount} shards.`;
+  return strictStatus([missing, ...gaps, ...ownGaps], { ...options, expect }, terminal);
 }

@@ -2,6 +2,8 @@
 import { availableParallelism } from 'node:os';
 import { setFlagsFromString } from 'node:v8';
 import workerpool from 'workerpool';
+import { judgeScenario } from '../../../analysis/expectations/verdict.ts';
+import { finish } from '../../../core/util/finish.ts';
 import { counterexample } from '../../../analysis/hunt/counterexample.ts';
 import { huntSeed } from '../../../analysis/hunt/hunt.ts';
 import type { SeedOutcome, Test } from '../../maelstrom/test.ts';
@@ -44,6 +46,9 @@ function methodsOf(catalog: Catalog) {
     async measure(scenario: Scenario, method: SweepMethod) {
       return measure(scenario, await ownRegistryFor(scenario, catalog), method);
     },
+    async judge(scenario: Scenario, isSeedGiven: boolean) {
+      return finish(judgeScenario({ scenario, registry: await ownRegistryFor(scenario, catalog) }, isSeedGiven));
+    },
     async planWeakSpots(scenario: Scenario, method: WeakSpotMethod) {
       const { planWeakSpots } = await import('../../../analysis/weak-spots/plan.ts');
       return planWeakSpots({ scenario, registry: await ownRegistryFor(scenario, catalog) }, method);
@@ -85,6 +90,7 @@ export function threads(script: string): WorkerPool {
     hunt: async (hunting, seeds, report) => pool.exec('hunt', [hunting, seeds], { on: report }),
     record: async (...args) => pool.exec('record', args),
     measure: async (...args) => pool.exec('measure', args),
+    judge: async (...args) => pool.exec('judge', args),
     async planWeakSpots(...args) {
       // Each failure takes new paths, for which V8 compiles again. With less inlining it has less to compile.
       setFlagsFromString('--max-inlined-bytecode-size-cumulative=100');

@@ -5,6 +5,7 @@ import * as v from 'valibot';
 import { RUNS_MAX, VALUES_MAX } from '../../../analysis/sweep/plan.ts';
 import { printPalette, sweepChart } from '../../../analysis/sweep/report/chart.ts';
 import {
+  listAtLimit,
   pointsOf,
   rounded,
   spreadOf,
@@ -21,6 +22,7 @@ import { tidy } from '../../../io/scenarios/setting-units.ts';
 import { amount, json, list, name, object, probability, time, whole } from '../../../io/text/validate.ts';
 import { table, linesText, type Terminal } from '../../system/terminal.ts';
 import { checkFields, mergedShards, readShard, shardFields } from '../shared/shards.ts';
+import { verdictLine } from '../shared/verdict-lines.ts';
 import { predictionLines } from '../shared/prediction.ts';
 
 const axis = object({
@@ -31,12 +33,21 @@ const axis = object({
   ),
 });
 
+const pooled = object({
+  text: expectationSchema,
+  value: v.nullable(v.number()),
+  met: v.boolean(),
+  sample: object({ count: whole, needed: whole, seeds: whole }),
+  incomplete: v.exactOptional(v.string()),
+});
+
 const run = object({
   point: whole,
   seed: whole,
   metrics: v.record(name, v.nullable(v.number())),
   steady: v.nullable(v.boolean()),
   missed: v.exactOptional(list(expectationSchema, EXPECTATIONS_MAX)),
+  pooled: v.exactOptional(list(pooled, EXPECTATIONS_MAX)),
   gaps: checkFields.gaps,
   bottleneck: v.exactOptional(v.string()),
   cause: v.exactOptional(object({ en: v.string(), zh: v.string() })),
@@ -94,10 +105,18 @@ export function mergedFiles(files: readonly string[], terminal: Terminal): Sweep
   };
 }
 
+/** What the runs on which the verdict rests have left unchecked. */
+export function listGaps({ axes, runs, limit }: SweepResult): string[] {
+  const deciding = limit ? listAtLimit(pointsOf(axes, runs), limit).flatMap((point) => point.runs) : runs;
+  return [...new Set(deciding.flatMap(({ gaps = [] }) => gaps))];
+}
+
 /** For each expectation and curve, the values at which all seeds meet it, and the last of them. */
-function expectationsOf({ axes, runs, expect = [] }: SweepResult) {
+function expectationsOf({ axes, runs, expect = [], gaps = [], limit }: SweepResult) {
+  // A gap of the scenario concerns every value.
+  const checked = gaps.length > 0 && !limit ? [] : runs;
   return expect.flatMap((text) =>
-    valuesMeeting(axes, pointsOf(axes, runs), text).map((metAt, curve) => ({
+    valuesMeeting(axes, pointsOf(axes, checked), text).map((metAt, curve) => ({
       text,
       ...(axes[1] && { curve: axes[1].values[curve]!.label }),
       met: metAt.length === axes[0]!.values.length,
@@ -153,20 +172,34 @@ function limitLines(limit: Limit, expect: readonly string[]): readonly string[] 
   ];
 }
 
+/** The verdicts that rest on more seeds than the table shows: the misses, or else those at the limit or the only point. */
+function pooledLines({ axes, runs, limit }: SweepResult): readonly string[] {
+  const all = pointsOf(axes, runs);
+  const points = limit ? listAtLimit(all, limit) : all;
+  return points.flatMap(({ labels, runs: own }) =>
+    own
+      .flatMap(({ pooled: verdicts = [] }) => verdicts)
+      .filter(({ met }) => !met || points.length === 1)
+      .map((each) => `${all.length > 1 ? `At ${labels.join(', ')}: ` : ''}${verdictLine(each, 'requests', [])}`),
+  );
+}
+
 function expectationLines(result: SweepResult): readonly string[] {
-  if (result.limit) return limitLines(result.limit, result.expect ?? []);
+  if (result.limit) return [...limitLines(result.limit, result.expect ?? []), ...pooledLines(result)];
   const [{ name: along, values }, across] = [result.axes[0]!, result.axes[1]];
   // An interruption may have come before a curve's first run.
   const begun = new Set(
     pointsOf(result.axes, result.runs).flatMap(({ labels, runs }) => (runs.length > 0 ? [labels[1]] : [])),
   );
-  return expectationsOf(result).map(({ text, curve, met, metAt, lastMet }) => {
+  const isIncomplete = (result.gaps?.length ?? 0) + listGaps(result).length > 0;
+  const lines = expectationsOf(result).map(({ text, curve, met, metAt, lastMet }) => {
     const isBeginning = metAt.every((label, at) => label === values[at]!.label);
     const some = isBeginning ? `met up to ${along}=${lastMet}` : `met at ${along}=${metAt.join(', ')}`;
     const everywhere = values.length > 1 ? ' at every value' : '';
-    const where = met ? `met${everywhere}` : lastMet === null ? `missed${everywhere}` : some;
+    const where = met ? `met${everywhere}` : lastMet !== null ? some : isIncomplete ? 'not met' : `missed${everywhere}`;
     return `${text}${across ? ` with ${across.name}=${curve}` : ''}: ${begun.has(curve) ? where : 'not run'}`;
   });
+  return [...lines, ...pooledLines(result)];
 }
 
 /** The output of `--json`. */
@@ -186,12 +219,14 @@ function remarksOn(point: Point): string {
     ['no steady state', unsteadyRuns(point)],
     ['violation', runs.filter(({ violation }) => violation !== null).length],
     ['expectation missed', runs.filter(({ missed = [] }) => missed.length > 0).length],
+    ['not fully checked', runs.filter(({ gaps, missed }) => gaps && missed).length],
     ['halted', runs.filter(({ halted }) => halted !== null).length],
   ];
   return counts.flatMap(([what, count]) => (count > 0 ? [`${what} in ${count} of ${runs.length}`] : [])).join('; ');
 }
 
 export function resultTable(result: SweepResult): string {
+  if (result.limit?.restsOnDefaults) return linesText(explainLimit(result.limit, 'en'));
   const { scenario, axes, runs, metrics, seeds, warmUp } = result;
   const cell = (point: Point, metric: string): string => {
     const spread = spreadOf(point, metric);

@@ -42,10 +42,11 @@ import {
   withWorkerPool,
   type SearchOptions,
 } from '../shared/shards.ts';
-import { documentOf, mergedFiles, resultChart, resultTable, type SweepResult } from './sweep-result.ts';
+import { documentOf, listGaps, mergedFiles, resultChart, resultTable, type SweepResult } from './sweep-result.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
 import type { WorkerPool } from '../shared/worker-pool.ts';
-import { describeCheck, listScenarioGaps } from '../shared/gaps.ts';
+import { describeCheck } from '../shared/gaps.ts';
+import { listScenarioGaps, sentencesOf } from '../../../analysis/expectations/gaps.ts';
 import type { Context } from '../shared/context.ts';
 import type { Runnable } from '../../../analysis/runs/run.ts';
 
@@ -107,7 +108,8 @@ async function readOptions(name: string, options: SweepOptions, { catalog, termi
   const seeds = seedsOf(options.seeds ?? DEFAULT_SEEDS);
   const until = options.until === undefined ? null : readUntil(options.until);
   const method = { until, warmUp: readWarmUp(options.warmUp) };
-  return { ...loaded, set, bugs: options.bug ?? [], seeds, method, ofOptions };
+  const isExpected = options.expect !== undefined || Boolean(loaded.scenario.expect?.length);
+  return { ...loaded, set, bugs: options.bug ?? [], seeds, method, ofOptions, isExpected };
 }
 
 type Given = Awaited<ReturnType<typeof readOptions>>;
@@ -145,7 +147,8 @@ async function swept(given: Given, options: SweepOptions, context: Context): Pro
   showProgress();
   await inBatches(mine, 1, context, async (workerPool, [run]) => {
     const { point, seed } = run!;
-    const measured = await workerPool.measure({ ...points[point]!.scenario, seed }, { ...method, metrics });
+    const ofRun = { ...method, metrics, firstSeed: seeds.first };
+    const measured = await workerPool.measure({ ...points[point]!.scenario, seed }, ofRun);
     runs.push(withMetrics({ point, seed, ...measured }, metrics));
     showProgress();
   });
@@ -154,7 +157,9 @@ async function swept(given: Given, options: SweepOptions, context: Context): Pro
     ...describeShard(given.scenario.id, work, seeds, shard),
     axes,
     metrics,
-    ...(options.vary ? { gaps: listScenarioGaps(points[0]!) } : await describeCheck(points[0]!, options, context)),
+    ...(options.vary
+      ? { gaps: sentencesOf(points.flatMap(listScenarioGaps)) }
+      : await describeCheck(points[0]!, context)),
     ...(points[0]!.scenario.expect && { expect: points[0]!.scenario.expect }),
     ...method,
     ...(runs.length < mine.length && { interrupted: true }),
@@ -170,9 +175,9 @@ async function searched(given: Given, options: SweepOptions, context: Context): 
   if (other) {
     throw new CommandError('--limit chooses its own values, one after the other, and takes no --{other}', { other });
   }
-  const { registry, bugs, seeds, method, ofOptions } = given;
+  const { registry, bugs, seeds, method, ofOptions, isExpected } = given;
   const base = applySettings(given.scenario, { set: given.set, bugs }, registry);
-  const scenario = withExpectations(base, options.expect ?? (base.expect?.length ? [] : usualExpectations), registry);
+  const scenario = withExpectations(base, isExpected ? (options.expect ?? []) : usualExpectations, registry);
   const parameter = findLimited(scenario, options.limit === true ? undefined : options.limit, registry);
   const metrics = metricsOf(options.metric, [{ scenario, registry }]);
   const warnings = warn([...ofOptions, ...warningsOf(scenario, registry)], context.terminal);
@@ -209,7 +214,7 @@ async function searched(given: Given, options: SweepOptions, context: Context): 
     ...(context.signal()?.aborted ? { interrupted: true } : { limit }),
     axes,
     metrics,
-    ...(await describeCheck({ scenario, registry }, options, context)),
+    ...((isExpected || options.strict) && (await describeCheck({ scenario, registry }, context))),
     expect: scenario.expect ?? [],
     ...method,
     seconds: Math.round(performance.now() - start) / 1000,
@@ -252,18 +257,23 @@ function writeFiles(result: SweepResult, { csv, svg }: SweepOptions, terminal: T
   if (svg !== undefined) writeFile(svg, Buffer.from(resultChart(result)));
 }
 
+function limitStatus(result: SweepResult, options: SweepOptions, context: Context): number {
+  const { value, beyond, restsOnDefaults } = result.limit!;
+  if (restsOnDefaults)
+    return searchStatus(result, ['The limit would rest on default times of work.'], options, context);
+  const open = !beyond && 'The search ended before it found the limit.';
+  return value === null ? 1 : searchStatus(result, [open, ...listGaps(result)], options, context);
+}
+
 /** Measures a scenario over the values of settings, or merges the results of shards. */
 export async function sweep(context: Context, name: string | undefined, options: SweepOptions): Promise<number> {
   const { terminal, catalog } = context;
   checkScenarioOrMerge(name, options.merge);
   checkOutputs({ '--csv': options.csv, '--svg': options.svg }, await inputsOf(name, options, catalog));
-  const found = options.merge
-    ? mergedFiles(options.merge, terminal)
-    : await (options.limit === undefined ? swept : searched)(
-        await readOptions(name ?? '', options, context),
-        options,
-        context,
-      );
+  const given = options.merge ? null : await readOptions(name ?? '', options, context);
+  const found = given
+    ? await (options.limit === undefined ? swept : searched)(given, options, context)
+    : mergedFiles(options.merge!, terminal);
   const cautions = cautionsOf(found, options.merge !== undefined);
   // The caveats of one shard do not apply to the merged result.
   const warnings = [...found.warnings.filter(({ code }) => !code.startsWith('sweep-')), ...cautions];
@@ -275,11 +285,7 @@ export async function sweep(context: Context, name: string | undefined, options:
   }
   for (const { text } of cautions) terminal.fail(`netsplit: ${text}`);
   if (found.interrupted) terminal.fail(`netsplit: interrupted after ${found.runs.length} runs: the result is partial`);
-  if (result.limit) {
-    const open = !result.limit.beyond && 'The search ended before it found the limit.';
-    return result.limit.value === null ? 1 : searchStatus(result, [open], options, context);
-  }
+  if (result.limit) return limitStatus(given?.isExpected ? result : { ...result, expect: [] }, options, context);
   if (result.runs.some((run) => missedIn(run).length > 0)) return 1;
-  const gaps = result.runs.flatMap((run) => run.gaps ?? []);
-  return searchStatus(result, gaps, options, context);
+  return searchStatus(result, listGaps(result), options, context);
 }

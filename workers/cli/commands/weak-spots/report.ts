@@ -2,7 +2,7 @@ import path from 'node:path';
 import { reportCapacity, writeReport } from '../../../analysis/report/report.ts';
 import { findLimited } from '../../../analysis/sweep/plan.ts';
 import { CAPACITY_METHOD, searchCapacity, withoutFailures } from '../../../analysis/weak-spots/report/capacity.ts';
-import { restsOnDefaults } from '../../../analysis/weak-spots/report/defaults.ts';
+import { restsOnDefaults } from '../../../analysis/sweep/report/defaults.ts';
 import { Sentences } from '../../../analysis/weak-spots/report/sentences.ts';
 import type { Capacity } from '../../../core/contract/weak-spots.ts';
 import { singleFaults } from '../../../core/model/fault.ts';

@@ -178,7 +178,7 @@ export async function findWeakSpots(search: Search): Promise<WeakSpotsResult> {
   return {
     weakSpots: 1,
     ...describeShard(scenario.id, { scenario, method }, seeds, shard),
-    ...(await describeCheck({ scenario, registry }, options, context)),
+    ...(await describeCheck({ scenario, registry }, context)),
     total: all.length,
     tried: spots.length,
     ...((spots.length < shardTrials.length || context.signal()?.aborted) && { interrupted: true }),

@@ -41,7 +41,7 @@ function hasHiddenQueue({ worldView, setup }: Kernel, expectation: string): bool
 }
 
 /** Warnings for the expectations that hold only because work that still waits is not counted. */
-export function listUnjudgedWork(kernel: Kernel, time: Nanoseconds): string[] {
+export function listUnjudgedWork(kernel: Kernel, time: Nanoseconds) {
   const { scenario } = kernel.setup;
   if (!scenario.expect?.length) return [];
   const readings = kernel.folds.judgedAccounts(kernel.world).flatMap(({ account, kept, isCounted }) => {
@@ -72,10 +72,16 @@ export function listUnjudgedWork(kernel: Kernel, time: Nanoseconds): string[] {
   );
   const hidden = scenario.expect.filter((text) => hasHiddenQueue(kernel, text));
   return [
-    ...hidden.map((text) => `"${text}" leaves out what waits for an instance that is paused or down.`),
-    ...undecided.map((text) => `"${text}" holds only without the work that still waits at the end. Run for longer.`),
-    ...unjudged.map(
-      ({ name }) => `All the work of ${name} still waits at the end, and was not judged. Run for longer.`,
-    ),
+    ...hidden.map((expectation) => ({
+      text: `"${expectation}" leaves out what waits for an instance that is paused or down.`,
+      expectation,
+    })),
+    ...undecided.map((expectation) => ({
+      text: `"${expectation}" holds only without the work that still waits at the end. Run for longer.`,
+      expectation,
+    })),
+    ...unjudged.map(({ name }) => ({
+      text: `All the work of ${name} still waits at the end, and was not judged. Run for longer.`,
+    })),
   ];
 }

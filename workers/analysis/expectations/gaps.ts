@@ -1,0 +1,110 @@
+/** A gap is something that a check has left unchecked. An expectation with a gap is not met. */
+import { protocolsOf } from '../../core/kernel/protocols.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import { parseExpectation, type JudgedExpectation } from '../../core/model/expectation.ts';
+import { isSystem } from '../../core/model/members.ts';
+import { SECOND, writeDuration, type Nanoseconds } from '../../core/model/time.ts';
+import { countJudged } from '../../core/model/work/measure.ts';
+import { RECORDED_KEY, warningsOf, writtenWarning, type Warning } from '../../io/scenarios/warnings.ts';
+import { countUntimedFailures } from '../../protocols/messaging/capture/headline.ts';
+import { isRecorded } from '../figures.ts';
+import { measuredAt, nextEventBy, usualEnd, type End } from '../run-to-end.ts';
+import type { Runnable } from '../runs/run.ts';
+import { packetWarnings, unsentWarnings } from '../verdicts.ts';
+import { readOutcomes } from './sample.ts';
+import { listUnjudgedWork } from './unjudged-work.ts';
+
+/** An English sentence, and the expectation that it concerns, unless it concerns all. */
+export type Gap = { readonly text: string; readonly expectation?: string };
+
+/** The warnings about a recording that hide no request. Any other is a gap. */
+const HARMLESS =
+  /[.-](read|masked|pauses|tunnels|duplicates|not-ip|unused-ports|selected|estimated|saved-whole|no-traffic|no-delay|sizes|orphans|skewed)$/;
+
+function listRecordingGaps({ key, args }: Warning): Gap[] {
+  if (RECORDED_KEY.test(key) && !HARMLESS.test(key)) return [{ text: writtenWarning({ key, args }).text }];
+  const protocols = key === 'warning.capture-read' ? [args['names']].flat().map(String) : [];
+  const others = protocols.filter((name) => !/^(HTTP|gRPC|DNS)/.test(name));
+  const text = `Only unencrypted HTTP and gRPC are judged, not these messages: ${others.join(', ')}.`;
+  return others.length > 0 ? [{ text }] : [];
+}
+
+const listAbout = (figures: RegExp, expect: readonly string[] = []): string[] =>
+  expect.filter((text) => figures.test(parseExpectation(text)!.figure));
+
+/** The gaps that are known before a run. A system needs `expect`: its invariants hold even while all requests fail. */
+export function listScenarioGaps({ scenario, registry }: Runnable): Gap[] {
+  const { expect } = scenario;
+  if (!expect?.length) {
+    const hasInvariants = protocolsOf(scenario, registry).some(({ invariants }) => invariants.length > 0);
+    if (hasInvariants && !isSystem(scenario) && scenario.family !== 'system') return [];
+    return [{ text: 'There is nothing to check: the scenario needs "expect", such as expect: [reliability >= 99%].' }];
+  }
+  const untimed = countUntimedFailures(scenario);
+  const hasOwnDeadline = scenario.overdueAfter === undefined && isRecorded({ scenario, registry });
+  return [
+    ...warningsOf(scenario, registry).flatMap(listRecordingGaps),
+    ...listAbout(/^delay/, untimed > 0 ? expect : []).map((expectation) => ({
+      text: `The delays leave out failed requests without a duration (${untimed}).`,
+      expectation,
+    })),
+    ...listAbout(/^(onTime|late|overdue|state|outages)$/, hasOwnDeadline ? expect : []).map((expectation) => ({
+      text: `A recording sets its own deadline for "${expectation}". Bound the delay instead: delayP99Ms<500.`,
+      expectation,
+    })),
+    ...packetWarnings(scenario, registry).map(({ text }) => ({ text })),
+  ];
+}
+
+const seconds = (time: Nanoseconds): string => `${Number((time / SECOND).toFixed(3))} s`;
+
+function describeEarlyEnd(kernel: Kernel, end: End): string | null {
+  const { setup, world } = kernel;
+  const time = measuredAt(kernel, end);
+  const ends = `The run ends at ${seconds(end.events === Infinity && !end.atQuiescence ? end.until : time)}`;
+  const next = setup.interventions[world.intervention];
+  if (next) {
+    const action = 'node' in next.do ? `${next.do.kind} ${String(next.do.node)}` : next.do.kind;
+    return `${ends}, so its event "${action}" at ${seconds(next.at.time)} never happens.`;
+  }
+  const usual = usualEnd(setup.scenario);
+  const hasEventsLeft = (kernel.nextTime ?? Infinity) <= nextEventBy(kernel, usual);
+  if (!hasEventsLeft && time >= measuredAt(kernel, usual)) return null;
+  return `${ends}, before the end of the scenario (until: ${writeDuration(usual.until)}).`;
+}
+
+/** Nothing fails where nothing is asked. Only a protocol that seeks agreement has outages without any work. */
+function listUnmeasured(kernel: Kernel, time: Nanoseconds): Gap[] {
+  const { folds, world, setup } = kernel;
+  const ofHarm = listAbout(/^(failed|late|overdue|outages)$/, setup.scenario.expect);
+  return ofHarm
+    .filter((text) => countJudged(readOutcomes(kernel, time, text)) === 0)
+    .filter((text) => !text.startsWith('outages') || !folds.report(world, time)!.headline.agreement)
+    .map((expectation) => ({
+      text: `No request or message has ended that "${expectation}" could count.`,
+      expectation,
+    }));
+}
+
+/** What a run that has ended leaves unchecked. */
+export function listRunGaps(kernel: Kernel, end: End): Gap[] {
+  const time = measuredAt(kernel, end);
+  const sentences = [
+    describeEarlyEnd(kernel, end) ?? [],
+    kernel.undecided.map(({ invariant }) => `“${invariant}” was not judged.`),
+    unsentWarnings(kernel).map(({ text }) => text),
+  ];
+  return [
+    ...sentences.flat().map((text) => ({ text })),
+    ...listUnjudgedWork(kernel, time),
+    ...listUnmeasured(kernel, time),
+  ];
+}
+
+/** An expectation that holds is not met as long as a gap concerns it. */
+export function withGaps(judged: JudgedExpectation, gaps: readonly Gap[]): JudgedExpectation {
+  const gap = judged.met && gaps.find(({ expectation = judged.text }) => expectation === judged.text);
+  return gap ? { ...judged, met: false, incomplete: gap.text } : judged;
+}
+
+export const sentencesOf = (gaps: readonly Gap[]): string[] => [...new Set(gaps.map(({ text }) => text))];

@@ -1,0 +1,74 @@
+/** How many requests an expectation needs, and those that a run has for it. */
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import { parseExpectation, type Expectation } from '../../core/model/expectation.ts';
+import { shareFields } from '../../core/model/headline.ts';
+import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { delayAt } from '../../core/model/work/delays.ts';
+import { allDelays, countJudged, measureWork, sumOutcomes, type Outcomes } from '../../core/model/work/measure.ts';
+import { lookUp } from '../../core/util/names.ts';
+
+/** The rule of three: if n requests show no failure, the share of failures is below 3 ÷ n with 95% confidence. */
+const neededFor = (share: number): number => Math.ceil(Number((3 / (1 - share)).toPrecision(9)));
+
+/** No number of requests proves "never", so it is tested like this share. */
+const NEARLY_ALL = 0.999;
+const HARM = /^(failed|late|staleReads|writesRepeated|messagesLost)$/;
+
+const isShare = ({ figure }: Expectation): boolean => shareFields.some((field) => field === figure);
+const percentileOf = ({ figure }: Expectation): number => Number(/^delayP(\d+)Ms$/.exec(figure)?.[1]);
+
+/** Whether a single bad request misses the expectation, as with `failed == 0` or `reliability >= 100%`. */
+export function allowsNone(text: string): boolean {
+  const expectation = parseExpectation(text)!;
+  const { figure, sign, bound } = expectation;
+  if (isShare(expectation)) return bound === 1 && /^[>=]?=$/.test(sign);
+  return HARM.test(figure) && (sign === '<' ? Number(bound) <= 1 : bound === 0 && /^[<=]?=$/.test(sign));
+}
+
+/** The requests that it takes to judge an expectation; 0 unless it is about a share, a percentile or "never". */
+export function countNeeded(text: string): number {
+  const expectation = parseExpectation(text)!;
+  const { sign, bound } = expectation;
+  if (allowsNone(text)) return neededFor(NEARLY_ALL);
+  if (isShare(expectation)) return sign.startsWith('>') && Number(bound) < 1 ? neededFor(Number(bound)) : 0;
+  const percentile = percentileOf(expectation);
+  return percentile && sign.startsWith('<') ? neededFor(percentile / 100) : 0;
+}
+
+/** The work that an expectation is about, in one run or several. `total` is its figure, if that is a count. */
+export type Sample = { readonly outcomes: Outcomes; readonly total: number };
+
+export function readOutcomes({ folds, world }: Kernel, time: Nanoseconds, text: string): Outcomes {
+  const { group } = parseExpectation(text)!;
+  return (group === null ? null : folds.outcomesOfGroup(world, time, group)) ?? folds.outcomes(world, time);
+}
+
+export function addSamples(a: Sample, b: Sample): Sample {
+  return { outcomes: sumOutcomes([a.outcomes, b.outcomes]), total: a.total + b.total };
+}
+
+/** A percentile rests on the requests that have a delay, which a failed one lacks. */
+export function countSample(text: string, { outcomes }: Pick<Sample, 'outcomes'>): number {
+  return percentileOf(parseExpectation(text)!) ? allDelays(outcomes).histogram.count : countJudged(outcomes);
+}
+
+export function measureSample(text: string, { outcomes, total }: Sample): number | null {
+  const { figure } = parseExpectation(text)!;
+  if (HARM.test(figure)) return total;
+  const value = lookUp(measureWork([outcomes], { from: 0, to: 0 }), figure);
+  return typeof value === 'number' ? value : null;
+}
+
+/**
+ * Whether chance could still turn the verdict: the bad requests differ from those allowed by less than √3 standard
+ * deviations. No bad request among the needed ones is just enough.
+ */
+export function isClose(text: string, sample: Sample): boolean {
+  const expectation = parseExpectation(text)!;
+  const [bound, percentile, count] = [Number(expectation.bound), percentileOf(expectation), countSample(text, sample)];
+  const allowed = percentile ? 1 - percentile / 100 : 1 - bound;
+  const margin = 0.999 * Math.sqrt((3 * allowed) / count);
+  if (!percentile) return Math.abs(measureSample(text, sample)! - bound) < margin;
+  const delayMs = (share: number): number => delayAt(allDelays(sample.outcomes), 100 * share, MILLISECOND)!;
+  return delayMs(Math.max(0, 1 - allowed - margin)) <= bound && bound < delayMs(Math.min(1, 1 - allowed + margin));
+}

@@ -1,0 +1,93 @@
+/** The verdict on the expectations of a run that has ended. "Met" means that one was checked, and holds. */
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import { isOfRealProcesses } from '../../core/kernel/protocols.ts';
+import type { JudgedExpectation } from '../../core/model/expectation.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import type { Outcomes } from '../../core/model/work/measure.ts';
+import { PAUSE_EVENTS, type Pausable } from '../../core/tape/tape.ts';
+import { isRecorded, judgeRun } from '../figures.ts';
+import { measuredAt, nextEventBy, usualEnd, type End } from '../run-to-end.ts';
+import { kernelOf, type Runnable } from '../runs/run.ts';
+import { judgeOverSeeds, type SampledRun } from './further-seeds.ts';
+import { listRunGaps, listScenarioGaps, sentencesOf, withGaps } from './gaps.ts';
+import { countNeeded, countSample, readOutcomes } from './sample.ts';
+
+export type Verdict = { readonly expectations: JudgedExpectation[]; readonly gaps: readonly string[] };
+
+/** @param outcomesOf the work that an expectation is about; by default that of the whole run */
+export function sampleRun(
+  kernel: Kernel,
+  time: Nanoseconds,
+  judged: readonly JudgedExpectation[],
+  outcomesOf = (text: string): Outcomes => readOutcomes(kernel, time, text),
+): SampledRun {
+  const { world, halt } = kernel;
+  return {
+    events: world.event,
+    problem: world.violations[0]?.invariant ?? (halt ? 'it stops with an error' : null),
+    sample(text) {
+      const { value } = judged.find((each) => each.text === text)!;
+      return typeof value === 'number' ? { outcomes: outcomesOf(text), total: value } : null;
+    },
+  };
+}
+
+/** Adds the number of requests to a verdict that depends on it. */
+export function withCount(judged: JudgedExpectation, run: SampledRun): JudgedExpectation {
+  const needed = countNeeded(judged.text);
+  const sample = needed > 0 && run.sample(judged.text);
+  return sample ? { ...judged, sample: { count: countSample(judged.text, sample), needed, seeds: 1 } } : judged;
+}
+
+export const hasTooFew = ({ sample }: JudgedExpectation): boolean => !!sample && sample.count < sample.needed;
+
+/** Recorded traffic is what it was: no seed adds to it. */
+export const isSimulated = ({ setup }: Kernel): boolean =>
+  !isRecorded(setup) && !isOfRealProcesses(setup.scenario, setup.registry);
+
+function* runToEnd(subject: Runnable, end: End, actions = subject.scenario.interventions): Pausable<Kernel> {
+  const kernel = kernelOf(subject, actions, { isUnwatched: true });
+  while (kernel.step(nextEventBy(kernel, end))) if (kernel.world.event % PAUSE_EVENTS === 0) yield;
+  yield;
+  return kernel;
+}
+
+function* runSeed({ setup }: Kernel, end: End, seed: number): Pausable<SampledRun> {
+  const { scenario, registry, interventions } = setup;
+  const kernel = yield* runToEnd({ scenario: { ...scenario, seed }, registry }, end, interventions);
+  const time = measuredAt(kernel, end);
+  return sampleRun(kernel, time, judgeRun(kernel, time));
+}
+
+/** @param isSeedGiven the user asks about this one run, so no further seed runs */
+export function* findVerdict(kernel: Kernel, end: End, isSeedGiven: boolean): Pausable<Verdict> {
+  const time = measuredAt(kernel, end);
+  const judged = judgeRun(kernel, time);
+  const gaps = [...listScenarioGaps(kernel.setup), ...listRunGaps(kernel, end)].filter(
+    ({ expectation }) => !judged.some(({ text, met }) => text === expectation && !met),
+  );
+  const run = { ...sampleRun(kernel, time, judged), seed: kernel.setup.seed };
+  const isSampled = isSimulated(kernel);
+  const own = judged.map((each) => withGaps(isSampled ? withCount(each, run) : each, gaps));
+  const open = isSeedGiven ? [] : own.filter((each) => each.met && hasTooFew(each)).map(({ text }) => text);
+  // A limit of events has ended this run at a time, which is what the others have to share.
+  const further = end.events === Infinity ? end : { ...end, until: Math.min(end.until, time) };
+  const pooled = yield* judgeOverSeeds(open, run, (seed) => runSeed(kernel, further, seed));
+  return {
+    expectations: own.map((each) => pooled.find(({ text }) => text === each.text) ?? each),
+    gaps: [...new Set([...sentencesOf(gaps), ...pooled.flatMap(({ incomplete }) => incomplete ?? [])])],
+  };
+}
+
+/** Runs a scenario as it is written, and judges it. */
+export function* judgeScenario(
+  subject: Runnable,
+  isSeedGiven: boolean,
+): Pausable<Verdict & { readonly violation: string | null }> {
+  const end = usualEnd(subject.scenario);
+  const kernel = yield* runToEnd(subject, end);
+  return {
+    ...(yield* findVerdict(kernel, end, isSeedGiven)),
+    violation: kernel.world.violations[0]?.invariant ?? null,
+  };
+}

@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest';
+import { say, temporaryFile } from './testing/terminal.ts';
+
+/** About 200 requests a run, of which a tenth are purchases. */
+const shop = (api: string, more = ''): string =>
+  temporaryFile(
+    'shop.yaml',
+    `parts:
+  users: { is: clients, rate: 20/s, calls: { api/browse: 90%, api/buy: 10% } }
+  api: { is: service, endpoints: { browse: [{ work: 1ms }], buy: [pay] } }
+  pay: { is: service, workers: unlimited, ${api} }
+${more}`,
+  );
+
+async function judge(file: string, expectation: string, ...flags: string[]) {
+  const { status, out } = await say(['run', file, '--expect', expectation, '--json', ...flags]);
+  const result = JSON.parse(out);
+  return { status, result, verdict: result.expectations[0] };
+}
+
+test.each([
+  ['errors: 3%', 'reliability >= 99.9%'],
+  ['errors: 3%', 'reliability >= 100%'],
+  ['errors: 3%', 'failed == 0'],
+  ['errors: 3%', 'api/buy.reliability >= 99%'],
+  ['work: 100ms', 'api/buy.delayP99Ms < 350'],
+])('with %s, one run meets "%s", and further seeds show the miss', async (pay, expectation) => {
+  const file = shop(pay);
+  const [alone, pooled] = [await judge(file, expectation, '--seed', '1'), await judge(file, expectation)];
+  expect(alone).toMatchObject({ status: 0, verdict: { met: true, sample: { seeds: 1 } } });
+  expect(pooled).toMatchObject({ status: 1, verdict: { met: false } });
+  expect(pooled.verdict.sample.seeds).toBeGreaterThan(1);
+  expect({ ...pooled.result, expectations: [] }).toEqual({ ...alone.result, expectations: [] });
+});
+
+test('a design without errors meets 99.9% on 3,000 requests', async () => {
+  const { status, verdict } = await judge(shop('work: 1ms'), 'reliability >= 99.9%');
+  expect([status, verdict.met, verdict.sample.needed]).toEqual([0, true, 3000]);
+  expect(verdict.sample.count).toBeGreaterThanOrEqual(3000);
+  expect(verdict.sample.count).toBeLessThan(3300);
+});
+
+test('a share for which the budget cannot suffice is not met', async () => {
+  const { status, verdict } = await judge(shop('work: 1ms'), 'reliability >= 99.9999%');
+  expect([status, verdict.met, verdict.value]).toEqual([1, false, 1]);
+  expect(verdict.incomplete).toContain('needs 3000000 requests');
+});
+
+test.each([
+  ['sweep', '--seeds', '1'],
+  ['sweep', '--seeds', '1', '--vary', 'pay.work=1ms'],
+  ['hunt', '--seeds', '1', '--faults', 'none'],
+  ['weak-spots', '--faults', 'crash', '--for', '1s'],
+])('%s %s %s … finds the miss too', async (command, ...flags) => {
+  const file = shop('errors: 3%', 'accept: [api, pay]\nexpect: [api/buy.reliability >= 99%]');
+  const { status, out, error } = await say([command, file, ...flags]);
+  expect(out + error).toMatch(/in \d+ requests of \d+ seeds/);
+  expect(status).toBe(1);
+});
+
+test('the lowest timeout is the quantile of the delays, although one run is too short for it', async () => {
+  const design = `parts:
+  users: { is: clients, rate: 4/s, calls: api }
+  api: { is: service, work: 1ms, calls: pay, timeout: 1s }
+  pay: { is: service, workers: unlimited, work: 100ms }
+expect: [reliability >= 98%]`;
+  const { status, out } = await say(['sweep', temporaryFile('a.yaml', design), '--limit', 'api.timeout', '--json']);
+  const quantileMs = 100 * Math.log(50) + 2;
+  expect(Math.abs(JSON.parse(out).limit.value / 1e6 / quantileMs - 1)).toBeLessThan(0.15);
+  expect(status).toBe(0);
+});
+
+test('an imported system has no limit until its work is set', async () => {
+  const file = temporaryFile('compose.yaml', "services:\n  web: { image: shop, ports: ['80:80'] }\n");
+  const { status, out } = await say(['sweep', file, '--limit', '--json']);
+  expect([status, JSON.parse(out).limit]).toMatchObject([0, { value: null, restsOnDefaults: true }]);
+  expect((await say(['sweep', file, '--limit', '--expect', 'reliability>=99%'])).status).toBe(1);
+});
