@@ -23,7 +23,6 @@ test.each([
   ['errors: 3%', 'reliability >= 100%'],
   ['errors: 3%', 'failed == 0'],
   ['errors: 3%', 'api/buy.reliability >= 99%'],
-  ['work: 100ms', 'api/buy.delayP99Ms < 350'],
 ])('with %s, one run meets "%s", and further seeds show the miss', async (pay, expectation) => {
   const file = shop(pay);
   const [alone, pooled] = [await judge(file, expectation, '--seed', '1'), await judge(file, expectation)];

@@ -99,7 +99,6 @@ test.each([
   ['hunt BARE --seeds 1 --shard 2/2', '1 of 2 shards'],
   ['explore paxos-count --depth 2', 'Not complete'],
   ['check UNANSWERED', 'nothing to check'],
-  ['sweep BARE --limit api.work --set api.work=100ms --seeds 1 --until 4s', 'as it is written'],
 ])('`%s` fails only with --strict', async (line, why) => {
   expect(await say(argsOf(line))).toEqual(expect.objectContaining({ status: 0 }));
   const { status, error } = await say(argsOf(`${line} --strict`));

@@ -139,21 +139,20 @@ test.each([
     ['began before', 'not accepted'],
     () => afterAnswer(segments(81, [['>', []]], SYN)),
   ],
-])('--strict names the gaps of %s', async (_title, gaps, write) => {
-  const args = ['run', write(), '--expect', 'reliability>=99%'];
-  expect((await say(args)).status).toBe(0);
-  const { error } = await say([...args, '--strict']);
-  expect(error.match(/--strict: .*/g) ?? []).toEqual(gaps.map((gap) => expect.stringContaining(gap)));
+])('an expectation is met only without the gaps of %s', async (_title, gaps, write) => {
+  const { status, error } = await say(['run', write(), '--expect', 'reliability>=99%']);
+  expect(status).toBe(gaps.length > 0 ? 1 : 0);
+  expect(error.match(/Not met: .*/g) ?? []).toEqual(gaps.map((gap) => expect.stringContaining(gap)));
 });
 
-test('--strict does not judge delays without the requests that got no response', async () => {
-  const { error } = await say(['run', capture(get, answer(200), get), '--expect', 'delayP99Ms<300', '--strict']);
+test('delays are not judged without the requests that got no response', async () => {
+  const { error } = await say(['run', capture(get, answer(200), get), '--expect', 'delayP99Ms<300']);
   expect(error).toContain('without a duration (1)');
 });
 
-test('--strict does not judge lateness by a deadline that the recording sets', async () => {
-  const { error } = await say(['run', log(200), '--expect', 'onTime>=99%', '--strict']);
-  expect(error).toMatch(/--strict: .*Bound the delay/);
+test('lateness is not judged by a deadline that the recording sets', async () => {
+  const { error } = await say(['run', log(200), '--expect', 'onTime>=99%']);
+  expect(error).toMatch(/Not met: .*Bound the delay/);
 });
 
 test('--decode-as is named as having no effect on a port without packets', async () => {
