@@ -3,6 +3,8 @@ import type { Kernel } from '../core/kernel/kernel.ts';
 import type { TapeEvent } from '../core/model/event.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { SECOND, type Nanoseconds } from '../core/model/time.ts';
+import { defaultsOf } from '../core/model/setting.ts';
+import { probeSettings } from '../protocols/routing/probe/settings.ts';
 import { InputError } from '../io/text/input-error.ts';
 import { judgeRun, publishedSummary } from './figures.ts';
 
@@ -11,22 +13,37 @@ export type End = {
   readonly until: number;
   readonly events: number;
   readonly atQuiescence: boolean;
+  /** Quiescence ends the run no sooner than this. */
+  readonly notBefore?: Nanoseconds;
   /** Events before which neither `until` nor quiescence ends the run. */
   readonly eventsMin?: number;
   /** Ends the run early; asked before each event. */
   readonly isReached?: () => boolean;
 };
 
+/** Probes are background traffic, so a network may be quiescent before they are sent. An endless stream gets a second. */
+function endOfProbes({ processes }: Scenario): Nanoseconds {
+  const ends = processes.map(({ protocol, config }) => {
+    if (protocol !== 'probe' || !config['from']) return 0;
+    const { start, count, interval } = { ...defaultsOf(probeSettings, config), ...config };
+    return Number(start) + Number(count) * Number(interval) + SECOND;
+  });
+  return Math.max(0, ...ends);
+}
+
 /** A run ends at its horizon or at quiescence. An `until` written in the scenario overrides both. */
-export function usualEnd({ horizon, source }: Scenario): End {
-  return { until: horizon, events: Infinity, atQuiescence: source?.document['until'] === undefined };
+export function usualEnd(scenario: Scenario): End {
+  const atQuiescence = scenario.source?.document['until'] === undefined;
+  return { until: scenario.horizon, events: Infinity, atQuiescence, notBefore: endOfProbes(scenario) };
 }
 
 /** The latest time of the next event. A quiescent run ends just before the settling time has elapsed. */
-export function nextEventBy(kernel: Kernel, { until, atQuiescence }: End): Nanoseconds {
+export function nextEventBy(kernel: Kernel, { until, atQuiescence, notBefore = 0 }: End): Nanoseconds {
   const { world, setup, settling } = kernel;
   const isIdle = atQuiescence && world.foreground === 0 && world.intervention === setup.interventions.length;
-  return isIdle && !kernel.awaitsLiveness ? Math.min(until, world.lastForeground + settling - 1) : until;
+  return isIdle && !kernel.awaitsLiveness
+    ? Math.min(until, Math.max(notBefore - 1, world.lastForeground + settling - 1))
+    : until;
 }
 
 /**

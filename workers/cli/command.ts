@@ -119,7 +119,11 @@ export function program(
   for (const add of [addRunning, addSweep, addWeakSpots, addChecking, addMaelstrom, addTools]) add(adding);
   for (const each of root.commands) {
     if (!WITHOUT_RESULT.includes(each.name())) each.option('--json', 'print one JSON document');
-    if (CHECKING.includes(each.name())) each.option('--strict', 'exit status 1 also where the check is incomplete');
+    if (CHECKING.includes(each.name()))
+      each.option(
+        '--strict',
+        'exit status 1 also where there is nothing to check, or a check without expectations is incomplete',
+      );
     watchUnusedOptions(each, terminal);
   }
   return root;

@@ -23,9 +23,10 @@ test.each([
   ['errors: 3%', 'reliability >= 100%'],
   ['errors: 3%', 'failed == 0'],
   ['errors: 3%', 'api/buy.reliability >= 99%'],
-])('with %s, one run meets "%s", and further seeds show the miss', async (pay, expectation) => {
-  const file = shop(pay);
-  const [alone, pooled] = [await judge(file, expectation, '--seed', '1'), await judge(file, expectation)];
+  ['work: 100ms', 'api/buy.delayP99Ms < 350', '3'],
+])('with %s, one run meets "%s", and further seeds show the miss', async (pay, expectation, seed = '1') => {
+  const file = shop(pay, `seed: ${seed}`);
+  const [alone, pooled] = [await judge(file, expectation, '--seed', seed), await judge(file, expectation)];
   expect(alone).toMatchObject({ status: 0, verdict: { met: true, sample: { seeds: 1 } } });
   expect(pooled).toMatchObject({ status: 1, verdict: { met: false } });
   expect(pooled.verdict.sample.seeds).toBeGreaterThan(1);

@@ -37,6 +37,20 @@ function outageLines({ from, to, groups, hasStopped }: RunOutage, text: Translat
 
 const noMarks: readonly Mark[] = [];
 
+/** One run up to the playhead is no verdict on the design, so nothing is called "met" here. */
+function ExpectationSoFar({ judged }: { readonly judged: RunHeadline['expectations'][number] }): ReactNode {
+  const text = useText();
+  const { text: condition, value, met, sample = { count: 0, needed: 0 } } = judged;
+  const standing = value === null ? 'unknown' : !met ? 'missed' : sample.count < sample.needed ? 'too-few' : 'met';
+  const shown = typeof value === 'number' ? formatNumber(value) : (value ?? '');
+  return (
+    <p className="expectation" data-missed={standing === 'missed'}>
+      <Icon name={standing === 'met' ? 'check' : standing === 'missed' ? 'close' : 'minus'} size={12} />{' '}
+      {text(`headline.${standing}`, { condition, value: shown, count: sample.count, needed: sample.needed })}
+    </p>
+  );
+}
+
 /** The interventions, changes of routes and leaders, and outages up to the playhead. Each line moves the playhead there. */
 export function WhatHappened({ run }: { readonly run: RunHeadline }): ReactNode {
   const text = useText();
@@ -75,14 +89,8 @@ export function WhatHappened({ run }: { readonly run: RunHeadline }): ReactNode 
             </li>
           ))}
       </ol>
-      {run.expectations.map(({ text: condition, value, met }) => (
-        <p key={condition} className="expectation" data-missed={!met && value !== null}>
-          <Icon name={met ? 'check' : value === null ? 'minus' : 'close'} size={12} />{' '}
-          {text(met ? 'headline.met' : value === null ? 'headline.unknown' : 'headline.missed', {
-            condition,
-            value: typeof value === 'number' ? formatNumber(value) : (value ?? ''),
-          })}
-        </p>
+      {run.expectations.map((judged) => (
+        <ExpectationSoFar key={judged.text} judged={judged} />
       ))}
     </section>
   );

@@ -1,7 +1,16 @@
 /** Where a run has too few requests for an expectation, further seeds run, and all are judged together. */
 import { judgeExpectations, type JudgedExpectation } from '../../core/model/expectation.ts';
 import type { Pausable } from '../../core/tape/tape.ts';
-import { addSamples, allowsNone, countNeeded, countSample, isClose, measureSample, type Sample } from './sample.ts';
+import {
+  addSamples,
+  allowsNone,
+  countNeeded,
+  countSample,
+  isClose,
+  measureSample,
+  type Sample,
+  type SampledRun,
+} from './sample.ts';
 
 /** In seeds and events, not in seconds, so that every machine gives the same verdict. */
 const BUDGET = { seeds: 2000, events: 3_000_000 } as const;
@@ -11,14 +20,6 @@ const SPARE_BUDGET = { seeds: 200, events: 300_000 } as const;
 const CLOSE_CALL = 5;
 /** After so many seeds it shows whether the budget can suffice. */
 const SEEDS_TO_FORECAST = 10;
-
-export type SampledRun = {
-  readonly events: number;
-  /** The invariant that the run has violated, or the error that has stopped it. */
-  readonly problem: string | null;
-  /** Null if the run has no value for the expectation. */
-  sample(text: string): Sample | null;
-};
 
 type Spent = { readonly seeds: number; readonly events: number };
 

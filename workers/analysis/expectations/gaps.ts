@@ -4,7 +4,9 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import { parseExpectation, type JudgedExpectation } from '../../core/model/expectation.ts';
 import { isSystem } from '../../core/model/members.ts';
 import { SECOND, writeDuration, type Nanoseconds } from '../../core/model/time.ts';
+import { endOfLoad } from '../../core/model/trace.ts';
 import { countJudged } from '../../core/model/work/measure.ts';
+import { lookUp } from '../../core/util/names.ts';
 import { RECORDED_KEY, warningsOf, writtenWarning, type Warning } from '../../io/scenarios/warnings.ts';
 import { countUntimedFailures } from '../../protocols/messaging/capture/headline.ts';
 import { isRecorded } from '../figures.ts';
@@ -21,8 +23,18 @@ export type Gap = { readonly text: string; readonly expectation?: string };
 const HARMLESS =
   /[.-](read|masked|pauses|tunnels|duplicates|not-ip|unused-ports|selected|estimated|saved-whole|no-traffic|no-delay|sizes|orphans|skewed)$/;
 
-function listRecordingGaps({ key, args }: Warning): Gap[] {
-  if (RECORDED_KEY.test(key) && !HARMLESS.test(key)) return [{ text: writtenWarning({ key, args }).text }];
+/** The warnings that leave only some figures in doubt. */
+const CONCERNED = {
+  'warning.spans-no-status': /^(reliability|onTime|failed|done|state|outages|throughputPerS)$/,
+  'warning.spans-unit': /^(delay|onTime|late)/,
+};
+
+function listRecordingGaps({ key, args }: Warning, expect: readonly string[]): Gap[] {
+  if (RECORDED_KEY.test(key) && !HARMLESS.test(key)) {
+    const { text } = writtenWarning({ key, args });
+    const figures = lookUp(CONCERNED, key);
+    return figures ? listAbout(figures, expect).map((expectation) => ({ text, expectation })) : [{ text }];
+  }
   const protocols = key === 'warning.capture-read' ? [args['names']].flat().map(String) : [];
   const others = protocols.filter((name) => !/^(HTTP|gRPC|DNS)/.test(name));
   const text = `Only unencrypted HTTP and gRPC are judged, not these messages: ${others.join(', ')}.`;
@@ -43,7 +55,7 @@ export function listScenarioGaps({ scenario, registry }: Runnable): Gap[] {
   const untimed = countUntimedFailures(scenario);
   const hasOwnDeadline = scenario.overdueAfter === undefined && isRecorded({ scenario, registry });
   return [
-    ...warningsOf(scenario, registry).flatMap(listRecordingGaps),
+    ...warningsOf(scenario, registry).flatMap((warning) => listRecordingGaps(warning, expect)),
     ...listAbout(/^delay/, untimed > 0 ? expect : []).map((expectation) => ({
       text: `The delays leave out failed requests without a duration (${untimed}).`,
       expectation,
@@ -67,6 +79,9 @@ function describeEarlyEnd(kernel: Kernel, end: End): string | null {
     const action = 'node' in next.do ? `${next.do.kind} ${String(next.do.node)}` : next.do.kind;
     return `${ends}, so its event "${action}" at ${seconds(next.at.time)} never happens.`;
   }
+  const { processes, workload } = setup.scenario;
+  const lastRequest = workload.reduce((latest, request) => Math.max(latest, request.time), endOfLoad(processes));
+  if (lastRequest > end.until) return `${ends}, but its load is described up to ${seconds(lastRequest)}.`;
   const usual = usualEnd(setup.scenario);
   const hasEventsLeft = (kernel.nextTime ?? Infinity) <= nextEventBy(kernel, usual);
   if (!hasEventsLeft && time >= measuredAt(kernel, usual)) return null;

@@ -1,6 +1,6 @@
 /** How many requests an expectation needs, and those that a run has for it. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import { parseExpectation, type Expectation } from '../../core/model/expectation.ts';
+import { parseExpectation, type Expectation, type JudgedExpectation } from '../../core/model/expectation.ts';
 import { shareFields } from '../../core/model/headline.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { delayAt } from '../../core/model/work/delays.ts';
@@ -72,3 +72,38 @@ export function isClose(text: string, sample: Sample): boolean {
   const delayMs = (share: number): number => delayAt(allDelays(sample.outcomes), 100 * share, MILLISECOND)!;
   return delayMs(Math.max(0, 1 - allowed - margin)) <= bound && bound < delayMs(Math.min(1, 1 - allowed + margin));
 }
+
+export type SampledRun = {
+  readonly events: number;
+  /** The invariant that the run has violated, or the error that has stopped it. */
+  readonly problem: string | null;
+  /** Null if the run has no value for the expectation. */
+  sample(text: string): Sample | null;
+};
+
+/** @param outcomesOf the work that an expectation is about; by default that of the whole run */
+export function sampleRun(
+  kernel: Kernel,
+  time: Nanoseconds,
+  judged: readonly JudgedExpectation[],
+  outcomesOf = (text: string): Outcomes => readOutcomes(kernel, time, text),
+): SampledRun {
+  const { world, halt } = kernel;
+  return {
+    events: world.event,
+    problem: world.violations[0]?.invariant ?? (halt ? 'it stops with an error' : null),
+    sample(text) {
+      const { value } = judged.find((each) => each.text === text)!;
+      return typeof value === 'number' ? { outcomes: outcomesOf(text), total: value } : null;
+    },
+  };
+}
+
+/** Adds the number of requests to a verdict that depends on it. */
+export function withCount(judged: JudgedExpectation, run: SampledRun): JudgedExpectation {
+  const needed = countNeeded(judged.text);
+  const sample = needed > 0 && run.sample(judged.text);
+  return sample ? { ...judged, sample: { count: countSample(judged.text, sample), needed, seeds: 1 } } : judged;
+}
+
+export const hasTooFew = ({ sample }: JudgedExpectation): boolean => !!sample && sample.count < sample.needed;

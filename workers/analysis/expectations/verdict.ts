@@ -2,44 +2,15 @@
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { isOfRealProcesses } from '../../core/kernel/protocols.ts';
 import type { JudgedExpectation } from '../../core/model/expectation.ts';
-import type { Nanoseconds } from '../../core/model/time.ts';
-import type { Outcomes } from '../../core/model/work/measure.ts';
 import { PAUSE_EVENTS, type Pausable } from '../../core/tape/tape.ts';
 import { isRecorded, judgeRun } from '../figures.ts';
 import { measuredAt, nextEventBy, usualEnd, type End } from '../run-to-end.ts';
 import { kernelOf, type Runnable } from '../runs/run.ts';
-import { judgeOverSeeds, type SampledRun } from './further-seeds.ts';
+import { judgeOverSeeds } from './further-seeds.ts';
 import { listRunGaps, listScenarioGaps, sentencesOf, withGaps } from './gaps.ts';
-import { countNeeded, countSample, readOutcomes } from './sample.ts';
+import { hasTooFew, sampleRun, withCount, type SampledRun } from './sample.ts';
 
 export type Verdict = { readonly expectations: JudgedExpectation[]; readonly gaps: readonly string[] };
-
-/** @param outcomesOf the work that an expectation is about; by default that of the whole run */
-export function sampleRun(
-  kernel: Kernel,
-  time: Nanoseconds,
-  judged: readonly JudgedExpectation[],
-  outcomesOf = (text: string): Outcomes => readOutcomes(kernel, time, text),
-): SampledRun {
-  const { world, halt } = kernel;
-  return {
-    events: world.event,
-    problem: world.violations[0]?.invariant ?? (halt ? 'it stops with an error' : null),
-    sample(text) {
-      const { value } = judged.find((each) => each.text === text)!;
-      return typeof value === 'number' ? { outcomes: outcomesOf(text), total: value } : null;
-    },
-  };
-}
-
-/** Adds the number of requests to a verdict that depends on it. */
-export function withCount(judged: JudgedExpectation, run: SampledRun): JudgedExpectation {
-  const needed = countNeeded(judged.text);
-  const sample = needed > 0 && run.sample(judged.text);
-  return sample ? { ...judged, sample: { count: countSample(judged.text, sample), needed, seeds: 1 } } : judged;
-}
-
-export const hasTooFew = ({ sample }: JudgedExpectation): boolean => !!sample && sample.count < sample.needed;
 
 /** Recorded traffic is what it was: no seed adds to it. */
 export const isSimulated = ({ setup }: Kernel): boolean =>

@@ -1,5 +1,6 @@
 /** One run of a sweep: its figures without the warm-up, and whether it had settled. */
 import type { Measurement, SweepMethod, WarmUp } from '../../core/contract/sweep.ts';
+import { withKnownShares } from '../../core/kernel/accounts.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import { parseExpectation, type JudgedExpectation } from '../../core/model/expectation.ts';
@@ -20,10 +21,10 @@ import { expectsUsual } from './report/limit.ts';
 import { startSteadily } from './steady-start.ts';
 import { isSteady } from './steady-state.ts';
 import { finish } from '../../core/util/finish.ts';
-import { judgeOverSeeds, type SampledRun } from '../expectations/further-seeds.ts';
+import { judgeOverSeeds } from '../expectations/further-seeds.ts';
 import { listRunGaps, sentencesOf } from '../expectations/gaps.ts';
-import { allowsNone, readOutcomes } from '../expectations/sample.ts';
-import { hasTooFew, isSimulated, sampleRun, withCount } from '../expectations/verdict.ts';
+import { allowsNone, hasTooFew, readOutcomes, sampleRun, withCount, type SampledRun } from '../expectations/sample.ts';
+import { isSimulated } from '../expectations/verdict.ts';
 
 /** The totals from the start of the run up to a time. */
 type Snapshot = Totals & { readonly time: Nanoseconds };
@@ -148,7 +149,7 @@ function measureSeed(scenario: Scenario, registry: Registry, method: SweepMethod
   const [first, last] = [measured[0]!, measured.at(-1)!];
   // Work that is overdue at the end counts, whenever it was offered.
   const outcomes = outcomesSince(first, kernel.folds.outcomes(kernel.world, last.time));
-  const work = measureWork([outcomes], { from: first.time, to: last.time });
+  const work = withKnownShares(measureWork([outcomes], { from: first.time, to: last.time }), kernel.folds.subject);
   const headline = Object.fromEntries([...headlineMetrics, ...shareFields].map((name) => [name, work[name]]));
   const time = measuredAt(kernel, end);
   const judged = judgeRun(kernel, time, headline);

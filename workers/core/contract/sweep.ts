@@ -130,6 +130,8 @@ export type Limit = {
   /** Whether that load also holds from empty caches and the first instances. Absent without a cache or an autoscaler. */
   readonly startsCold?: boolean;
   readonly isWarmed?: boolean;
+  /** Even further seeds had too few requests to judge the expectations at `value`. */
+  readonly isIncomplete?: true;
   /** There is no `value`, since an imported system still has its default times of work. */
   readonly restsOnDefaults?: true;
   readonly beyond: {

@@ -32,7 +32,7 @@ import {
   type WorkListener,
 } from '../model/work/account.ts';
 import { deadlineOf } from '../model/work/judge.ts';
-import { measureWork } from '../model/work/measure.ts';
+import { measureWork, type MeasuredWork } from '../model/work/measure.ts';
 import { mergeOutages, type PartialOutage, type RunOutage } from '../model/work/outages.ts';
 import { listRecent, readAccount, type AccountReading, type GroupReading } from '../model/work/reading.ts';
 import { stateAt, worstOf, type Period, type WorkState } from '../model/work/state.ts';
@@ -90,8 +90,11 @@ function topLayer(scenario: Scenario, entries: readonly ProtocolEntry[]): Protoc
 }
 
 /** A fallback only keeps a field in JSON, for a layer that the run lacks. */
-function listMetrics({ protocol, metrics, unlistedMetrics = [] }: ProtocolEntry): HeadlineSubject['listedMetrics'] {
-  const listed = metrics.filter(({ name, isFallback }) => !isFallback && !unlistedMetrics.includes(name));
+function listMetrics(scenario: Scenario, { protocol, metrics, unlistedMetrics = [] }: ProtocolEntry) {
+  const listed = metrics.filter(
+    ({ name, isFallback, concerns }) =>
+      !isFallback && !unlistedMetrics.includes(name) && (concerns?.(scenario) ?? true),
+  );
   return listed.map(({ name }) => ({ layer: protocol.name, name }));
 }
 
@@ -102,7 +105,8 @@ export function headlineSubject(scenario: Scenario, entries: readonly ProtocolEn
     unit: headline?.fansOut?.(scenario) ? 'deliveries' : (headline?.unit ?? 'packets'),
     keyMetric: keyed?.keyMetric ?? null,
     ...(keyed?.system && { showsLoad: true }),
-    listedMetrics: entries.toReversed().flatMap(listMetrics),
+    ...(headline?.lacksOutcomes?.(scenario) && { lacksOutcomes: true }),
+    listedMetrics: entries.toReversed().flatMap((entry) => listMetrics(scenario, entry)),
     idleMetrics,
     resultMetrics: resultMetrics?.(scenario) ?? null,
     window: windowOfScenario(scenario),
@@ -278,6 +282,7 @@ type Circumstances = {
   readonly time: Nanoseconds;
   readonly lastEventAt: Nanoseconds;
   readonly metrics: HeadlineReading['metrics'];
+  readonly subject: HeadlineSubject;
 };
 
 const namesOf = ({ name }: Group): string[] => (destinationsOf(name) ?? [name]).filter(isNamed);
@@ -321,6 +326,10 @@ function judgeRun([own, ...below]: readonly Reading[], unavailable: readonly Run
   };
 }
 
+export function withKnownShares(work: MeasuredWork, { lacksOutcomes }: HeadlineSubject): MeasuredWork {
+  return lacksOutcomes ? { ...work, reliability: null, onTime: null } : work;
+}
+
 const highest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
 
 function longestDeadline(groups: readonly GroupReading[]): Nanoseconds | null {
@@ -333,17 +342,18 @@ function longestDeadline(groups: readonly GroupReading[]): Nanoseconds | null {
  */
 export function reportWork(
   readings: readonly Reading[],
-  { counted, needed, time, lastEventAt, metrics }: Circumstances,
+  { counted, needed, time, lastEventAt, metrics, subject }: Circumstances,
 ): WorkReport {
   const own = readings[0]!;
   const lastDoneAt = highest(own.groups.flatMap(({ tally }) => (tally.done > 0 && tally.history.lastDoneAt) || []));
   const endedAt = Math.max(lastEventAt, lastDoneAt ?? 0);
   // Throughput is averaged up to the end of the work, or up to now if requests or messages are still pending.
   const elapsed = readings.some(({ groups }) => groups.some(({ open }) => open.length > 0)) ? time : endedAt;
+  const measure: typeof measureWork = (outcomes, period) => withKnownShares(measureWork(outcomes, period), subject);
   const summarise = (groups: readonly GroupReading[], state: WorkState) => {
     const whole = groups.map((group) => group.whole);
     const recent = listRecent(groups);
-    return { ...measureWork(whole, { from: 0, to: elapsed }), state, recent: measureWork(recent, own.recent) };
+    return { ...measure(whole, { from: 0, to: elapsed }), state, recent: measure(recent, own.recent) };
   };
   const unavailable = [own, ...needed].flatMap((reading) => reading.unavailable);
   const run = judgeRun(readings, unavailable);

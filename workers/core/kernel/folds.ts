@@ -83,6 +83,7 @@ export class Folds {
     // A metric with `isFallback` is left out if a lower protocol has a metric of the same name.
     const measured = entries
       .flatMap((owner) => owner.metrics.map((metric) => ({ metric, owner })))
+      .filter(({ metric }) => metric.concerns?.(scenario) ?? true)
       .filter(
         ({ metric }, at, all) => !metric.isFallback || all.findIndex((one) => one.metric.name === metric.name) === at,
       )
@@ -327,7 +328,8 @@ export class Folds {
     const counted = readings.flatMap(({ groups }, at) => (judged[at]!.isCounted ? groups : []));
     const below = this.#accounts.slice(1).filter(({ isNeededAbove }) => isNeededAbove);
     const needed = below.map((account) => this.#readAccount(world, account, time));
-    const report = reportWork(readings, { counted, needed, time, lastEventAt: world.time, metrics });
+    const { subject } = this;
+    const report = reportWork(readings, { counted, needed, time, lastEventAt: world.time, metrics, subject });
     return resultMetrics ? { ...report, headline: { ...report.headline, leaders: leadersOf(world) } } : report;
   }
 

@@ -112,6 +112,8 @@ export interface Headline<Memory extends Json = Json> {
   readonly needs?: (scenario: Scenario, group: string, statistic: Statistic) => Nanoseconds;
   /** Whether the protocol can serve requests from time 0. By default it can, unless one of the run's `startsSlowly`. */
   readonly startsAtOnce?: (scenario: Scenario) => boolean;
+  /** Whether nothing says which units have failed, as in a log without statuses. Then there are no shares. */
+  readonly lacksOutcomes?: (scenario: Scenario) => boolean;
   /** Whether a group's messages have no consumer by design, so that they never count as overdue. */
   readonly isUnread?: (scenario: Scenario, group: string) => boolean;
   /** Whether a group is named after the node that gets its requests, and not after the clients. */
@@ -145,6 +147,7 @@ export type HeadlineSubject = {
   readonly keyMetric: string | null;
   /** Set if that metric is a long mean of a system's load. The strip shows the load of its own period instead. */
   readonly showsLoad?: true;
+  readonly lacksOutcomes?: true;
   /** The metrics of the Metrics tab, each with its protocol, the highest layer first. */
   readonly listedMetrics: readonly { readonly layer: string; readonly name: string }[];
   /**

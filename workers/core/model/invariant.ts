@@ -238,6 +238,8 @@ export const stateless: Fold<null> = { on: [], initial: null, step: (value) => v
 export interface Metric<Value extends Json = Json> extends Omit<Fold<Value>, 'step'> {
   readonly name: MetricName;
   step(value: Value, event: TapeEvent, worldView: WorldView): Value;
+  /** The metric is omitted in a scenario for which this is false. */
+  readonly concerns?: (scenario: Scenario) => boolean;
   /** The metric is omitted if a lower protocol layer has a metric of the same name. */
   readonly isFallback?: true;
   /**

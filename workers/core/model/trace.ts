@@ -26,3 +26,14 @@ export function isTraced(value: Json): value is Traced {
     Object.keys(others).length === 0
   );
 }
+
+type Load = { readonly curve?: readonly { at: Nanoseconds }[]; readonly trace?: readonly Traced[] };
+
+/** The last point of a curve, or the last request of a log, in any of these processes. */
+export function endOfLoad(processes: readonly { readonly config: object }[]): Nanoseconds {
+  return processes.reduce((latest, { config }) => {
+    const { curve, trace } = config as Load;
+    const lastRequest = Array.isArray(trace) ? tracedTime(trace.at(-1) ?? 0) : 0;
+    return Math.max(latest, lastRequest, (Array.isArray(curve) && curve.at(-1)?.at) || 0);
+  }, 0);
+}

@@ -15,43 +15,27 @@ SCENARIO is the id of a [built-in scenario](scenarios.md) or a file. [File forma
 | exit status | means |
 | --- | --- |
 | 0 | fine |
-| 1 | an invariant was violated, a check failed, an expectation was missed, or a run stopped itself |
+| 1 | an invariant was violated, a check failed, an expectation was missed or [not checked](#checks), or a run stopped itself |
 | 2 | bad input, or an algorithm's code that fails or runs away: one line on standard error names the place and what was expected. Further errors of a file follow, a line each |
 | 130 | interrupted before anything was violated (143 after \`kill\`) |
 
 A reader that stops early, as \`| head -1\` does, changes no status: the command goes on to its end without printing.
 
-## Strict checks
+## Checks
 
-A check can pass because it has not looked at everything. \`--strict\` prevents that in CI: \`netsplit run design.yaml --until 2s --strict\` fails if the design plans a crash at 7 s. Each case below gives status 1, and a line on standard error.
+**An [expectation](metrics.md#expectations) is met only if it was checked, and holds.** Wherever a command has expectations, an incomplete check gives status 1, and standard error says why. For example:
 
-\`run\`, \`sweep\`, \`compare\`, \`hunt\`, \`weak-spots\` and \`report\` fail if:
-
-- a system, or a scenario without invariants, has no \`expect\`;
-- the scenario has no requests or messages, so that delay or reliability would be judged on packets;
-- a part of a capture or trace is left out, unfinished or encrypted, or is not HTTP, gRPC or DNS;
-- a capture or trace is judged by \`onTime\`, \`late\`, \`overdue\`, \`state\` or \`outages\`. These need a deadline, which it can only take from its own delays.
-
-\`run\`, \`sweep\`, \`compare\` and \`hunt\` also fail if:
-
-- an invariant has no verdict;
-- a run ends early, or before its last planned event;
-- all the work of a [group](metrics.md#groups) still waits at the end;
-- an expectation holds only because stuck requests have not failed yet. A request is stuck if it has waited longer than the expected delay, or twice as long as any other;
-- \`waiting\` is expected of a part that is down or has a paused instance.
-
-Most commands change a scenario's events, load, length or seed. So they also run it once as it is written, and fail if that run misses an expectation: \`sweep\` without \`--vary\`, \`compare\`, \`hunt\`, \`weak-spots\`, \`report\`, \`try\` and \`replay\`.
-
-| command | also fails if |
+| command | fails because |
 | --- | --- |
-| \`sweep\`, \`hunt\`, \`weak-spots\` | a shard is missing. Give \`--strict\` to \`--merge\`, and not to the shards |
-| \`sweep\`, \`compare\` | an expectation holds only without the warm-up, or \`--limit\` finds no limit |
-| \`compare\` | the second scenario breaks an invariant or its own \`expect\` |
-| \`weak-spots\`, \`report\`, \`compare --weak-spots\` | a failure is not tested, or misses an expected \`state\`, \`instances\`, \`waiting\`, \`pending\` or \`overdue\` before the recovery (\`missedDuring\` in the JSON). Failures under \`accept\` do not count |
-| \`explore\` | the search is not complete, has no invariant, or leaves an invariant or an expectation unjudged |
-| \`replay\` | the recording has a violation, an error, a second run, or no digest |
-| \`try\`, \`check\`, \`grade\` | there is nothing to judge, or lines or steps were left out |
-| \`maelstrom\` | a stricter check fails, thresholds are not judged, or a flag's value was changed |
+| \`run design.yaml --until 2s\` | the run ends before the scenario does, so a planned crash never happens |
+| \`run shop.pcap --expect 'failed==0'\` | a part of the capture is encrypted or missing |
+| \`compare a.yaml b.yaml\` | \`b.yaml\` misses its expectation when it runs as it is written. Searches change a scenario's events, load or length, so they judge that run too |
+| \`weak-spots design.yaml\` | a failure could not be tested |
+| \`hunt --merge 1.json\` | a shard is missing |
+
+A share or a percentile needs [enough requests](metrics.md#enough-requests), for which further seeds run.
+
+\`--strict\` adds that there must be something to check: a system needs \`expect\`. It also applies the rule above where there are no expectations, as to an invariant without a verdict, or to the lines that \`check\` leaves out.
 
 An option that has no effect is named on standard error. If other options rule it out, as \`--merge\` does \`--seeds\`, \`--strict\` refuses it with status 2.
 
@@ -85,15 +69,15 @@ const commandLineOutputs = `## What \`--json\` prints
 
 With \`--json\`, standard output is one JSON document and nothing else. Simulated times are whole nanoseconds.
 
-\`--shard\` runs one part of a search, and \`--merge\` joins the parts. For that, a part's JSON also has its expectations (\`expect\`), what \`--strict\` would fail for (\`gaps\`), and the \`versions\` of Netsplit. \`--merge\` warns if the versions differ.
+\`--shard\` runs one part of a search, and \`--merge\` joins the parts. For that, a part's JSON also has its expectations (\`expect\`), what it has left unchecked (\`gaps\`), and the \`versions\` of Netsplit. \`--merge\` warns if the versions differ.
 
 | command | fields |
 | --- | --- |
 | \`list\` | a list of \`id\`, \`family\`, \`title\`, \`protocols\`, \`bugs\` |
-| \`run\` | \`scenario\`, \`seed\`, \`events\`, \`time\`, \`digest\` (SHA-256 of all events, the same in every browser and in Node), \`violations\` (\`invariant\`, \`event\`, \`time\`), \`losses\` (the same, where the system as it is set does not promise what the invariant says), \`headline\` (\`delayMeanMs\`, \`delayP50Ms\`, \`delayP95Ms\`, \`delayP99Ms\`, \`throughputPerS\`, \`reliability\`, \`offered\`, \`done\`, \`failed\`, \`overdue\`, \`pending\`, \`state\`: see [Live metrics](metrics.md)), \`groups\` (the same for each group), \`outages\` (\`from\`, \`to\`, \`failed\`, \`late\`, \`groups\`, \`after\`: an intervention's id), \`bottleneck\`, \`parts\` (of a system), \`expectations\` (\`text\`, \`value\`, \`met\`), \`metrics\`, \`drops\` (by reason), \`warnings\` (\`code\`, \`text\`: also said on standard error before the run; they change no exit status), \`halted\` (true where an error has ended the run, so an empty \`violations\` is no verdict) |
+| \`run\` | \`scenario\`, \`seed\`, \`events\`, \`time\`, \`digest\` (SHA-256 of all events, the same in every browser and in Node), \`violations\` (\`invariant\`, \`event\`, \`time\`), \`losses\` (the same, where the system as it is set does not promise what the invariant says), \`headline\` (\`delayMeanMs\`, \`delayP50Ms\`, \`delayP95Ms\`, \`delayP99Ms\`, \`throughputPerS\`, \`reliability\`, \`offered\`, \`done\`, \`failed\`, \`overdue\`, \`pending\`, \`state\`: see [Live metrics](metrics.md)), \`groups\` (the same for each group), \`outages\` (\`from\`, \`to\`, \`failed\`, \`late\`, \`groups\`, \`after\`: an intervention's id), \`bottleneck\`, \`parts\` (of a system), \`expectations\` (\`text\`, \`value\`, \`met\`; \`sample\`: the \`count\` of requests in so many \`seeds\`, and those \`needed\`; \`incomplete\`: why one that holds is not met), \`metrics\`, \`drops\` (by reason), \`warnings\` (\`code\`, \`text\`: also said on standard error before the run; they change no exit status), \`halted\` (true where an error has ended the run, so an empty \`violations\` is no verdict) |
 | \`routes\` | \`nodes\`, \`routes\` (\`from\`, \`to\`, \`cost\`, \`next\`: all next hops of equal cost, \`path\`), \`events\`, \`time\`, \`messages\`, \`warnings\` |
 | \`hunt\` | \`hunt\` (the version of this document), what was tried (\`scenario\`, \`of\`: its SHA-256 with all settings, \`bugs\`, \`faults\`, \`seeds\`, \`shards\` of \`shardCount\`), \`tried\`, \`fine\`, \`violations\` (\`seed\`, \`invariant\`, \`event\`, \`time\`), \`unknown\`, \`halted\`, \`seconds\`, \`seedsPerSecond\`, \`recording\` and \`story\` of the first failure |
-| \`sweep\` | \`points\` (\`settings\`; \`metrics\`, each with \`mean\`, \`median\`, \`min\` and \`max\` over the seeds, or null; the numbers of \`runs\` and of \`unsteady\` ones), \`runs\` (\`point\`: an index into \`points\`, \`seed\`, \`metrics\`, \`steady\`, \`violation\`, \`halted\`, \`missed\`), \`expectations\` (\`text\`, \`met\`, \`metAt\`, \`lastMet\`), \`warnings\`, and what was asked: \`axes\`, \`metrics\`, \`seeds\`, \`until\`, \`warmUp\`, \`shards\` of \`shardCount\`. See [Sweeps](sweeps.md) |
+| \`sweep\` | \`points\` (\`settings\`; \`metrics\`, each with \`mean\`, \`median\`, \`min\` and \`max\` over the seeds, or null; the numbers of \`runs\` and of \`unsteady\` ones), \`runs\` (\`point\`: an index into \`points\`, \`seed\`, \`metrics\`, \`steady\`, \`violation\`, \`halted\`, \`missed\`, \`gaps\`; \`pooled\`: the verdicts for which further seeds ran), \`expectations\` (\`text\`, \`met\`, \`metAt\`, \`lastMet\`), \`warnings\`, and what was asked: \`axes\`, \`metrics\`, \`seeds\`, \`until\`, \`warmUp\`, \`shards\` of \`shardCount\`. See [Sweeps](sweeps.md) |
 | \`compare\` | \`answer\`, \`metrics\` (for each name the means \`a\` and \`b\`, their \`difference\`, \`low\` and \`high\` of the 95% interval of b − a, and \`isClear\`), \`seeds\`, \`remarks\`, \`warnings\`. With \`--weak-spots\`: \`answer\`, \`changes\` (each with its \`change\`, and the spots \`a\` and \`b\` or \`null\`), and both results of \`weak-spots\` as \`a\` and \`b\` |
 | \`weak-spots\` | \`baseline\`, \`spots\` ([their fields](weak-spots.md#what-is-measured)), \`tried\` of \`total\`, \`warnings\`, and what \`--merge\` checks |
 | \`explore\` | \`scenario\`, \`bugs\`, \`states\` (different ones), \`transitions\`, \`depth\` (steps to the farthest), \`complete\` (whether these are all), \`always\` and \`eventually\` (the invariants that are judged in every state, and at rest), \`checks\` (how many statements each state is judged by), \`ends\` (states in which nothing can happen any more), \`violations\` (\`invariant\`, \`depth\`, \`args\`, \`steps\`: the shortest way), \`first\` (after how many steps each kind of note can be written), \`seconds\` |

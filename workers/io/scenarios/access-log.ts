@@ -29,11 +29,23 @@ const CLIENT_KEYS = ['key', 'client_ip', 'clientip', 'remote_addr', 'remote_ip',
 
 export const linesOf = (text: string, most?: number): readonly string[] => text.split(/\r\n?|\n/, most);
 
-/** The first of these keys, at the top of an entry or one level below. */
+const DEPTH_MAX = 4;
+
+/** An entry's texts and numbers with their dotted paths, the outer ones first. */
+export function listFields(entry: Json, prefix = '', depth = 1): (readonly [path: string, value: string])[] {
+  const members = isObject(entry) && depth <= DEPTH_MAX ? Object.entries(entry) : [];
+  return [
+    ...members.flatMap(([key, value]) =>
+      typeof value === 'string' || typeof value === 'number' ? [[prefix + key, String(value)] as const] : [],
+    ),
+    ...members.flatMap(([key, value]) => (isObject(value) ? listFields(value, `${prefix}${key}.`, depth + 1) : [])),
+  ];
+}
+
+/** The first of these keys, at any level of an entry. */
 export function valueOf(entry: Json, keys: readonly string[]): string | undefined {
-  const holders = isObject(entry) ? [entry, ...Object.values(entry).filter(isObject)] : [];
-  const values = keys.flatMap((key) => holders.map((holder) => holder[key]));
-  return values.find((value) => typeof value === 'string' || typeof value === 'number')?.toString();
+  const fields = listFields(entry);
+  return keys.map((key) => fields.find(([path]) => path === key || path.endsWith(`.${key}`))).find(Boolean)?.[1];
 }
 
 function fieldsOf(line: string): { readonly time: string | undefined; readonly client: string | undefined } {

@@ -4,6 +4,8 @@ import type { Registry } from '../../core/model/protocol.ts';
 import type { Parameter, ProcessSpec, Scenario } from '../../core/model/scenario.ts';
 import { defaultsOf } from '../../core/model/setting.ts';
 import type { LinkDirection, LinkSpec, NodeId, Topology } from '../../core/model/topology.ts';
+import { endOfLoad } from '../../core/model/trace.ts';
+import { horizonAfter } from './short/expand.ts';
 import { checkConfiguration, checkSimulated } from './configuration.ts';
 import { exchanged } from './exchange.ts';
 import { generalParameters, loadParameter, showing, withLoad } from './general-settings.ts';
@@ -82,6 +84,7 @@ function withParameter(scenario: Scenario, name: string, value: Json, registry: 
   const parameters = scenario.parameters.map((other) => (other === parameter ? { ...other, default: value } : other));
   return {
     ...running,
+    ...(parameter.type === 'trace' && { horizon: horizonAfter([endOfLoad(processes)], scenario.horizon) }),
     topology: linked(sized.topology, parameter, value),
     processes,
     parameters: showingPresets(parameters, parameter, processes, registry),

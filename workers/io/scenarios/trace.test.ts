@@ -143,3 +143,17 @@ describe('a parameter that is a trace', () => {
     );
   });
 });
+
+test.each(['2024/01/03 12:00:0#', '2024/1/3 9:00:0#', '2024.01.03 12:00:0#', '2024年1月3日 9:00:0#'])(
+  'a date with the year first is read: %s',
+  (form) => expect(readTrace(`time\n${form.replace('#', '0')}\n${form.replace('#', '2')}`)).toEqual([0, 2 * SECOND]),
+);
+
+test.each(['time\n45294.5\n45294.500012', '45294.5\n45295', 'time;key\n45294,5;a\n45294,51;b'])(
+  'a spreadsheet’s dates are not taken for seconds: %j',
+  (text) => expect(() => readTrace(text)).toThrow(expect.objectContaining({ key: 'trace.serial' })),
+);
+
+test.each(['time (s)\n45294.5\n45295', 'time\n45294\n48000'])('seconds of a day are read: %j', (text) =>
+  expect(readTrace(text)).toHaveLength(2),
+);

@@ -69,6 +69,19 @@ function numbersIn(rows: readonly Row[], columns: readonly Named[]): (text: stri
   };
 }
 
+/** A spreadsheet stores a date as the days since 1900. These are the years 2000 to 2099, and the longest run. */
+const SERIAL_DATES = { first: 36_526, last: 73_050, spread: 104 };
+
+/** @throws InputError for bare numbers that may as well be a spreadsheet's dates as seconds */
+function checkNotSerial(cells: readonly { readonly text: string; readonly line: number }[]): void {
+  const first = Number(cells[0]?.text);
+  const isNear = ({ text }: { readonly text: string }): boolean =>
+    Math.abs(Number(text) - first) <= SERIAL_DATES.spread;
+  if (first >= SERIAL_DATES.first && first <= SERIAL_DATES.last && cells.every(isNear)) {
+    throw fileError('trace.serial', { line: cells[0]!.line, found: shown(cells[0]!.text) });
+  }
+}
+
 /** Converts the times written in a trace to simulated time. */
 class Clock {
   /** Dates are counted from the first one that comes, until the earliest is known. */
@@ -110,6 +123,7 @@ function tabled(header: Row, rows: readonly Row[], clock: Clock): Traced[] {
   const [time, key, work] = [columns.get('time')!, columns.get('key'), columns.get('work')];
   const numberIn = numbersIn(rows, work ? [time, work] : [time]);
   const requests: Traced[] = [];
+  const times: { text: string; line: number }[] = [];
   for (const { fields, line } of rows) {
     const [first = ''] = fields;
     const text = fields[time.at] ?? '';
@@ -119,6 +133,7 @@ function tabled(header: Row, rows: readonly Row[], clock: Clock): Traced[] {
     if (fields.slice(header.fields.length).some((field) => field !== '')) {
       throw new InputError('trace.fields', { line, found: fields.length, expected: header.fields.length });
     }
+    times.push({ text: numberIn(text, line), line });
     const worked = work ? (fields[work.at] ?? '') : '';
     const duration = worked === '' ? null : spelledDuration(numberIn(worked, line), work?.unit ?? null);
     if (worked !== '' && duration === null) throw fileError('trace.work', { line, found: shown(worked) });
@@ -126,6 +141,7 @@ function tabled(header: Row, rows: readonly Row[], clock: Clock): Traced[] {
       request(clock.time(spelled, text, line), key ? (fields[key.at] ?? '').normalize('NFC') : '', duration),
     );
   }
+  if (time.unit === null) checkNotSerial(times);
   return requests;
 }
 
@@ -136,6 +152,7 @@ function request(time: Nanoseconds, key: string, work: Nanoseconds | null): Trac
 /** The requests of a list: a time a line, or all in one line. */
 function listed(text: string, clock: Clock): Traced[] {
   const requests: Traced[] = [];
+  const times: { text: string; line: number }[] = [];
   let lines = 0;
   /** Without their units these may as well be a time and something else, or a number with a decimal comma. */
   let several: Row | null = null;
@@ -154,7 +171,9 @@ function listed(text: string, clock: Clock): Traced[] {
       throw fileError('trace.no-header', { line: several.line, found: shown(several.fields.join(',')) });
     }
     for (const field of fields) requests.push(clock.time(spelledTime(field, null), field, line));
+    for (const field of fields) times.push({ text: field, line });
   }
+  checkNotSerial(times);
   return requests;
 }
 

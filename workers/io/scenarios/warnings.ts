@@ -31,7 +31,7 @@ const hasPrefix = (warning: ProtocolWarning): warning is Warning => warning.key.
 
 /** The warning keys of the readers of recorded traffic, listed here because the worker does not load the texts. */
 export const RECORDED_KEY =
-  /^warning\.(capture-(cut-off|read|data|unused-ports|guessed|gaps|truncated|incomplete|unfinished|malformed|fragments|tunnels|duplicates|not-ip|pauses|selected|estimated|saved-whole)|har-(read|masked|no-traffic|no-delay|sizes)|log-(read|executions|lines|missing|steps)|spans-(read|latest|left-out|unended|orphans|skewed|masked)|pauses)$/;
+  /^warning\.(capture-(cut-off|read|data|unused-ports|guessed|gaps|truncated|incomplete|unfinished|malformed|fragments|tunnels|duplicates|not-ip|pauses|selected|estimated|saved-whole)|har-(read|masked|no-traffic|no-delay|sizes)|log-(read|executions|lines|missing|steps)|spans-(read|latest|left-out|unended|no-status|unit|orphans|skewed|masked)|pauses)$/;
 
 const isWarning = (value: Json): value is Warning =>
   isObject(value) && typeof value['key'] === 'string' && RECORDED_KEY.test(value['key']) && isObject(value['args']);

@@ -7,14 +7,21 @@ const instant = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::(\d\d)(?:[.,](\d{1,9}))?\d
 /** A date with the day first, as in much of Europe. The dots distinguish it from the ambiguous form with slashes. */
 const withPoints = /^(\d{1,2})\.(\d{1,2})\.(\d{4})(?=[T ])/;
 
+/** With the year first, slashes and dots are unambiguous. Spreadsheets leave out leading zeros. */
+const yearFirst = /^(\d{4})[-/.年](\d{1,2})[-/.月](\d{1,2})(?:T|日? +|日)(\d{1,2})(?=:)/;
+
+const padded = (digits: string): string => digits.padStart(2, '0');
+
 /** @returns nanoseconds since 1970, without a zone as if it were UTC; null where the text is no instant */
 export function instantOf(text: string): bigint | null {
   const match = instant.exec(
     text
       .trim()
+      .replace(withPoints, '$3-$2-$1')
       .replace(
-        withPoints,
-        (_, day: string, month: string, year: string) => `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`,
+        yearFirst,
+        (_, year: string, month: string, day: string, hour: string) =>
+          `${year}-${padded(month)}-${padded(day)}T${padded(hour)}`,
       ),
   );
   if (!match) return null;

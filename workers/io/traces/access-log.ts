@@ -1,23 +1,14 @@
 /** An access log with the time of each request, as the spans of one server. */
-import { MILLISECOND, SECOND } from '../../core/model/time.ts';
+import { SECOND } from '../../core/model/time.ts';
 import type { Json } from '../../core/util/json.ts';
 import { isInWholeSeconds, linesOf, listAccesses, valueOf } from '../scenarios/access-log.ts';
 import { withoutIds } from './calls.ts';
+import { readDuration, readStatus } from './log-fields.ts';
 import type { Span } from './spans.ts';
 
-/** nginx, Traefik, and Caddy or Envoy; `duration` is in seconds beside Caddy's `ts`, and otherwise in milliseconds. */
-function readDuration(entry: Json): number {
-  const unit = valueOf(entry, ['ts']) === undefined ? MILLISECOND : SECOND;
-  const units = [
-    ['request_time', SECOND],
-    ['Duration', 1],
-    ['duration_ms', MILLISECOND],
-    ['duration', unit],
-  ] as const;
-  return units.map(([key, size]) => size * Number(valueOf(entry, [key]) || NaN)).find(Number.isFinite) ?? NaN;
-}
+type Logged = ReturnType<typeof readDuration> & { name: string; status: string; isStampedAtStart: boolean };
 
-function readRequest(line: string) {
+function readRequest(line: string): Logged {
   if (!line.trimStart().startsWith('{')) {
     const [, name = '', status = '', rest = ''] = /"(\w+ \S+)[^"]*" (\d{3})\b(.*)/.exec(line.slice(0, 5000)) ?? [];
     const bare = rest.replace(/"[^"]*"/g, '');
@@ -25,15 +16,15 @@ function readRequest(line: string) {
     return { name, status, duration: SECOND * Number(seconds?.[1]), isStampedAtStart: false };
   }
   const entry = JSON.parse(line) as Json;
-  const method = valueOf(entry, ['request_method', 'method', 'RequestMethod']);
+  const method = valueOf(entry, ['request_method', 'method', 'RequestMethod', 'requestMethod', 'http_method']);
   const path = valueOf(entry, ['request_uri', 'uri', 'path', 'RequestPath']);
   return {
     name:
       path === undefined
         ? (valueOf(entry, ['request']) ?? '').split(' ', 2).join(' ')
         : `${method ?? ''} ${path}`.trim(),
-    status: valueOf(entry, ['status', 'status_code', 'statusCode', 'response_code', 'DownstreamStatus']) ?? '',
-    duration: readDuration(entry),
+    status: readStatus(entry),
+    ...readDuration(entry),
     isStampedAtStart: valueOf(entry, ['start_time', 'StartUTC']) !== undefined,
   };
 }
@@ -60,7 +51,7 @@ export function listLoggedSpans(text: string): readonly Span[] {
     // Requests that were spread evenly over their second would never queue.
     random = (random * 48_271) % 2_147_483_647;
     const at = Number(stamp) + (isCoarse ? Math.floor((random / 2_147_483_647) * SECOND) : 0);
-    const { name, status, duration, isStampedAtStart } = readRequest(lines[line - 1]!);
+    const { name, status, duration, guessed, isStampedAtStart } = readRequest(lines[line - 1]!);
     return {
       trace: String(line),
       id: '1',
@@ -72,6 +63,8 @@ export function listLoggedSpans(text: string): readonly Span[] {
       start: Number.isFinite(duration) ? at - (isStampedAtStart ? 0 : duration) : NaN,
       duration,
       failed: Number(status) >= 500,
+      lacksStatus: status === '',
+      guessedUnit: guessed,
       tags: new Map([['http.response.status_code', status]]),
     };
   });

@@ -8,6 +8,7 @@ import { withoutLongPauses } from '../captures/pauses.ts';
 import { scenarioOf, type CapturedRun } from '../captures/scenario.ts';
 import type { Warning } from '../scenarios/warnings.ts';
 import { fileError } from '../text/file-error.ts';
+import { shown } from '../text/input-error.ts';
 import { callsOf, findCauses, nameEndpoint, statusOf, type SpanCall } from './calls.ts';
 import type { TraceFormat } from './detect.ts';
 import { columnsOf, describeRequests } from './overview.ts';
@@ -94,13 +95,16 @@ function reportOf(format: string, { spans, leftOut, orphans, skewed }: Forest, c
   const counted = [
     ['warning.spans-left-out', leftOut],
     ['warning.spans-unended', spans.filter(({ span, parent }) => !parent && span.isUnended).length],
+    ['warning.spans-no-status', spans.filter(({ span }) => span.lacksStatus).length],
     ['warning.spans-orphans', orphans],
     ['warning.spans-skewed', skewed],
     ['warning.spans-masked', spans.filter(({ span }) => span.isMasked).length],
   ] as const;
+  const name = spans.find(({ span }) => span.guessedUnit)?.span.guessedUnit;
   return [
     { key: 'warning.spans-read', args: { format, spans: spans.length, traces, calls } },
     ...counted.flatMap(([key, count]) => (count > 0 ? [{ key, args: { count } }] : [])),
+    ...(name === undefined ? [] : [{ key: 'warning.spans-unit', args: { name: shown(name) } } as const]),
   ];
 }
 

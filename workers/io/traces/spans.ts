@@ -25,6 +25,10 @@ export type Span = {
   /** The file has no end of it, or one before its start. */
   readonly isUnended?: boolean;
   readonly failed: boolean;
+  /** A log does not say how the request ended. */
+  readonly lacksStatus?: boolean;
+  /** The field of a log whose duration was taken for milliseconds. */
+  readonly guessedUnit?: string | undefined;
   readonly tags: ReadonlyMap<string, string>;
   readonly namespace?: string | undefined;
   readonly language?: string | undefined;

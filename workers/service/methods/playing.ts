@@ -1,4 +1,5 @@
 /** The worker's methods for playback: they read a run's events, node states and metrics at the playhead. */
+import { sampleRun, withCount } from '../../analysis/expectations/sample.ts';
 import { judgeRun } from '../../analysis/figures.ts';
 import type { Simulator } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
@@ -85,13 +86,15 @@ export function playingMethods(service: Service) {
       const measuring = measureLive(tape, kernel, Math.max(readAt, time), shouldStopEarly, parts);
       const live = await jobs.newest(`${job}/report`, Urgency.answer, measuring);
       if (!live) return null;
+      const judged = judgeRun(kernel, readAt);
+      const sampled = sampleRun(kernel, readAt, judged);
       return {
         branch,
         event,
         time,
         ...live,
         drops: world.drops,
-        expectations: judgeRun(kernel, readAt),
+        expectations: judged.map((each) => withCount(each, sampled)),
         windows: folds.countsByWindow(world, readAt),
         warnings: live.system?.warning ? [live.system.warning, ...live.warnings] : live.warnings,
       };

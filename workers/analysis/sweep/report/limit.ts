@@ -244,6 +244,7 @@ class CurveSearch {
       throughputPerS,
       ...(isAnswer && throughputPerS !== null && { requestsPerS: roundRate(throughputPerS) }),
       ...([...this.runs.values()].flat().some(({ capacity }) => capacity?.isWarmed) && { isWarmed: true }),
+      ...(atLimit.some(({ pooled }) => pooled?.some(({ incomplete }) => incomplete)) && { isIncomplete: true }),
       beyond: next === undefined ? null : this.#readBeyond(missing),
     };
   }

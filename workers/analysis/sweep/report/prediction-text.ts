@@ -36,6 +36,7 @@ export function explainLimit(limit: Limit, language: Language): string[] {
   return [
     ...(beyond?.cause ? [text('limit.cause', { cause: beyond.cause[language] })] : []),
     ...(value === null && isWarmed ? [text('limit.warm')] : []),
+    ...(limit.isIncomplete ? [text('limit.incomplete')] : []),
     ...(startsCold === false ? [text('limit.cold')] : []),
   ];
 }

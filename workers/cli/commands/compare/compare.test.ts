@@ -36,7 +36,7 @@ test('a design that fails is told by its failures, however short its delays are'
   expect(out).toMatch(
     /^With .*, [67]\d(\.\d)?% of requests fail, instead of 0%\.\n.* misses "reliability > 99%" in 3 of 3 seeds\./,
   );
-  expect(status).toBe(0);
+  expect(status).toBe(1);
 });
 
 test('an async callee is judged apart from the clients, and --metric takes its figures', async () => {

@@ -103,9 +103,10 @@ test.each([
   const file = write();
   const { out } = await say(['run', file, '--json']);
   expect(JSON.parse(out).headline).toMatchObject({ offered: 2, done: 2 - failed, failed });
+  const isIncomplete = out.includes('began before');
   for (const command of [['run'], ['sweep'], ['compare', file], ['hunt', '--seeds=1', '--faults=none']]) {
     const { status } = await say([...command, file, '--expect', 'reliability>=99%']);
-    expect({ command, status }).toEqual({ command, status: failed });
+    expect({ command, status }).toEqual({ command, status: isIncomplete ? 1 : failed });
   }
 });
 
@@ -153,6 +154,48 @@ test('delays are not judged without the requests that got no response', async ()
 test('lateness is not judged by a deadline that the recording sets', async () => {
   const { error } = await say(['run', log(200), '--expect', 'onTime>=99%']);
   expect(error).toMatch(/Not met: .*Bound the delay/);
+});
+
+const jsonLog = (entry: (status: number) => object): string =>
+  temporaryFile(
+    'access.jsonl',
+    [200, 500].map((status, at) => JSON.stringify({ time: `2024-01-03T12:00:0${at}.5Z`, ...entry(status) })).join('\n'),
+  );
+
+test.each<[string, (status: number) => object]>([
+  ['http_status', (status) => ({ http_status: status, duration_ms: 20 })],
+  ['Elastic', (status) => ({ http: { response: { status_code: status } }, event: { duration: 20e6 } })],
+  ['Elastic, flat', (status) => ({ 'http.response.status_code': status, 'event.duration': 20e6 })],
+  ['Google', (status) => ({ httpRequest: { status, latency: '0.020s' } })],
+  ['pino', (status) => ({ res: { statusCode: status }, responseTime: 20 })],
+  ['a level', (status) => ({ status: 'info', http: { status_code: `${status}` }, elapsed_us: 20_000 })],
+  ['an upstream', (status) => ({ upstream_status: 200, upstream_response_time: 1, status, request_time: '0.020' })],
+  ['Traefik', (status) => ({ OriginStatus: 200, DownstreamStatus: status, OriginDuration: 1, Duration: 20e6 })],
+])('the status and the duration are found in a log with the fields of %s', async (_title, entry) => {
+  const { headline } = JSON.parse((await say(['run', jsonLog(entry), '--json'])).out);
+  expect(headline).toMatchObject({ reliability: 0.5, delayMeanMs: 20 });
+});
+
+test('a log without statuses has delays, but no reliability', async () => {
+  const file = jsonLog(() => ({ duration_ms: 20 }));
+  expect(JSON.parse((await say(['run', file, '--json'])).out).headline).toMatchObject({
+    reliability: null,
+    onTime: null,
+  });
+  const statusOf = async (command: string, text: string) => (await say([command, file, '--expect', text])).status;
+  expect(await statusOf('run', 'delayP99Ms<30')).toBe(0);
+  expect(await statusOf('run', 'failed==0')).toBe(1);
+  expect(await statusOf('sweep', 'reliability>=99%')).toBe(1);
+});
+
+test('a delay whose unit is guessed meets no expectation', async () => {
+  const { status, error } = await say([
+    'run',
+    jsonLog(() => ({ status: 200, latency: 0.8 })),
+    '--expect',
+    'delayP99Ms<300',
+  ]);
+  expect([status, error]).toEqual([1, expect.stringContaining('read as milliseconds')]);
 });
 
 test('--decode-as is named as having no effect on a port without packets', async () => {

@@ -1,6 +1,5 @@
 /** Expands the short form of a scenario into the full form. docs/scenario-files.md describes both. */
-import type { RatePoint } from '../../../protocols/shared/requests/arrivals.ts';
-import { tracedTime, type Traced } from '../../../core/model/trace.ts';
+import { endOfLoad } from '../../../core/model/trace.ts';
 import { PartChanges } from './part-changes.ts';
 import * as v from 'valibot';
 import type { InEachLanguage } from '../../../core/model/presentation/language.ts';
@@ -226,7 +225,7 @@ export function importWarnings({ imported }: JsonObject) {
 function warningsOf(
   document: JsonObject,
   names: Names,
-  { interventions, horizon }: Scenario,
+  { interventions, horizon, processes }: Scenario,
   parts: readonly Part[],
 ): ProtocolWarning[] {
   const { links } = document;
@@ -244,7 +243,10 @@ function warningsOf(
         ({ name: part }) =>
           ({ key: 'warning.parts-setting', args: { part, name: 'preferLocal', needs: 'region' } }) as const,
       ),
-    ...warningIf(endOfLoad(parts) > horizon, 'warning.late-load', { end: writeDuration(endOfLoad(parts)), until }),
+    ...warningIf(endOfLoad(processes) > horizon, 'warning.late-load', {
+      end: writeDuration(endOfLoad(processes)),
+      until,
+    }),
     ...warningIf(late > 0, 'warning.late-events', { count: late, until }),
   ];
 }
@@ -268,7 +270,7 @@ function readView(reader: Reader, written: Json | undefined, { nodes }: Scenario
   return view ? { view } : {};
 }
 
-function horizonAfter(times: readonly number[], usual: number = plainKeys.until.default): number {
+export function horizonAfter(times: readonly number[], usual: number = plainKeys.until.default): number {
   const last = times.reduce((latest, time) => Math.max(latest, time), 0);
   return last < usual ? usual : last + AFTER_LAST_EVENT;
 }
@@ -279,19 +281,6 @@ function horizonOfSystem(events: readonly number[], parts: readonly Part[]): num
   if (events.length === 0 || callers.length === 0) return 0;
   const timeout = Math.min(TIMEOUT_AWAITED_MAX, Math.max(...callers.map((part) => numberOf(part, 'timeout'))));
   return events.reduce((latest, time) => Math.max(latest, time), 0) + timeout + AFTER_LAST_EVENT;
-}
-
-/** The last point of a curve, or the last request of a log. */
-function endOfLoad(parts: readonly Part[]): number {
-  const ends = parts.map(({ settings }) => {
-    const {
-      curve = [],
-      trace = [],
-      scale = 1,
-    } = settings as { curve?: readonly RatePoint[]; trace?: readonly Traced[]; scale?: number };
-    return Math.max(curve.at(-1)?.at ?? 0, Math.ceil(tracedTime(trace.at(-1) ?? 0) / scale));
-  });
-  return Math.max(0, ...ends);
 }
 
 function aboutParts(system: System | undefined, names: Names): Omit<Expanded, 'scenario'> {
@@ -372,7 +361,7 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   const { parts, instances, warnings } = aboutParts(system, names);
   const times = events.map(([{ at }]) => at.time);
   const usualHorizon = Math.max(
-    horizonAfter([...times, endOfLoad(parts), ...workload.map(({ time }) => time)], running.horizon),
+    horizonAfter([...times, endOfLoad(processes), ...workload.map(({ time }) => time)], running.horizon),
     horizonOfSystem(times, parts),
   );
   const draft: Scenario = {

@@ -142,6 +142,8 @@ const plain = {
     'Line {line}: a quotation mark is in the middle of a field, or is not closed; inside a quoted field, write it as "".',
   'trace.time':
     'Line {line}: the time is {found}; seconds such as 0.25, a duration such as 250ms, 0:00:01.5, or a date such as 2024-01-31T12:00:00.5Z are expected.',
+  'trace.serial':
+    'Line {line}: {found} looks like a spreadsheet’s date, which counts days. Format the column as yyyy-mm-dd hh:mm:ss before you save it; if these are seconds, name the column “time (s)”.',
   'trace.mixed':
     'Line {line}: the time is {found}, the first one {first}; either all are dates, or all count from the start of the run.',
   'trace.late': 'Line {line}: the time is {found}, the first one {first}; no run is longer than 104 days.',

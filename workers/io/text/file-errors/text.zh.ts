@@ -122,6 +122,8 @@ const plain: Plain = {
   'table.quote': '第 {line} 行：字段中间出现了引号，或者引号没有闭合；在带引号的字段中，引号要写成 ""。',
   'trace.time':
     '第 {line} 行：时刻是 {found}，应当是秒数（例如 0.25）、时长（例如 250ms）、0:00:01.5，或者日期，例如 2024-01-31T12:00:00.5Z。',
+  'trace.serial':
+    '第 {line} 行：{found} 像是电子表格里按天计数的日期。请先把该列设为 yyyy-mm-dd hh:mm:ss 格式再保存；如果单位确实是秒，请把列名写成“time (s)”。',
   'trace.mixed': '第 {line} 行：时刻是 {found}，而第一个是 {first}；要么全是日期，要么全从运行开始算起。',
   'trace.late': '第 {line} 行：时刻 {found} 距第一个时刻 {first} 太远；一次运行最长 104 天。',
   'trace.comma': '第 {line} 行：{found} 中的逗号可能是小数点，也可能是千位分隔符；请用“.”作小数点，并去掉千位分隔符。',

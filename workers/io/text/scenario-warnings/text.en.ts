@@ -396,6 +396,10 @@ export const texts = {
   'warning.spans-masked':
     'Strings, long numbers and tokens in the names of spans are masked ({count}); spans that differ only in those count as one endpoint. A secret that looks like a word stays: read the names before you share the run.',
   'warning.spans-unended': 'Traces whose first span has no valid end count as taking no time ({count}).',
+  'warning.spans-no-status':
+    'Some lines have no status of HTTP ({count}), so the log does not say how many requests fail, and has no reliability.',
+  'warning.spans-unit':
+    'The log does not give the unit of {name}, which is read as milliseconds. A name such as duration_ms or duration_s does.',
   'warning.spans-orphans': 'Spans whose parent is not in the file begin a trace of their own ({count}).',
   'warning.spans-skewed': 'Spans that lay outside their caller’s were moved, as their clocks must differ ({count}).',
   'warning.pauses': 'Pauses of more than a day are shortened to a minute ({count}).',

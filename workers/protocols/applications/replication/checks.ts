@@ -7,6 +7,7 @@ import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { stateOf, offUnless } from '../../shared/folds/access.ts';
 import { counter, notesIn } from '../../shared/folds/notes.ts';
+import { SERVICE } from '../../shared/layers/application.ts';
 import { entryAt } from './log.ts';
 import { replication } from './protocol.ts';
 import type { Entry, ServerState } from './state.ts';
@@ -153,9 +154,19 @@ const inTime: Invariant<{ readonly [client: NodeId]: number }> = {
 
 export const replicationInvariants: readonly Invariant[] = [kept, sameLog, ownWrites, inTime];
 
+/** Null until the first read. In a system the service makes the reads, and counts them. */
+const staleReads: Metric<number | null> = {
+  name: 'staleReads',
+  concerns: ({ processes }) => processes.every(({ protocol }) => protocol !== SERVICE),
+  on: ['replication.stale', 'replication.fresh'],
+  initial: null,
+  step: (count, event) => (count ?? 0) + notesIn(event, ['replication.stale']).length,
+  read: (count) => count,
+};
+
 export const replicationMetrics: readonly Metric[] = [
   counter('writesConfirmed', 'replication.done'),
-  counter('staleReads', 'replication.stale'),
+  staleReads,
   counter('failovers', 'replication.promote'),
 ];
 

@@ -1,8 +1,9 @@
 /** A server's log, and where two logs diverge. */
 import { emptyTable, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { numberKey } from '../../shared/streams/message-id.ts';
-import type { Entry, Log, LogPosition } from './state.ts';
+import type { Entry, Log, LogPosition, ServerState } from './state.ts';
 
 export const noLog: Log = { entries: emptyTable(), length: 0 };
 
@@ -44,6 +45,12 @@ export function slice(log: Log, after: number, count: number): readonly Entry[] 
  */
 export function holds(log: Log, { timeline, length }: LogPosition): boolean {
   return length <= log.length && timelineAt(log, length) === timeline;
+}
+
+/** Whether a read at this server sees the write at this position. */
+export function hasApplied(worldView: WorldView, server: NodeId, position: LogPosition): boolean {
+  const state = worldView.state(server, 'replication') as ServerState | undefined;
+  return state !== undefined && state.applied >= position.length && holds(state.log, position);
 }
 
 /** The longest prefix that a log can share with one that has this position. */

@@ -47,6 +47,8 @@ export const captureHeadline = timedByNotes({
     const delays = answered.map(delayOf).sort((a, b) => a - b);
     return delays[Math.floor((statistic === 'mean' ? 0.5 : 0.95) * (delays.length - 1))] ?? 0;
   },
+  lacksOutcomes: (scenario) =>
+    configIn(scenario).warnings?.some(({ key }) => key === 'warning.spans-no-status') ?? false,
   timetable: listHttpWork,
   on: ['timer', 'receive'],
   notes: {

@@ -10,6 +10,7 @@ import { counter, eachNote, notesOf } from '../../../shared/folds/notes.ts';
 import { connectionMetrics } from '../../../shared/layers/connection-metrics.ts';
 import { instanceLoads, workingInstances } from '../load/parts.ts';
 import { service } from '../protocol.ts';
+import { staleReads } from './stale-reads.ts';
 import { writesRepeated } from './repeated-writes.ts';
 
 export const serviceBugs: readonly BugSwitch[] = [
@@ -109,6 +110,7 @@ export const serviceMetrics: readonly Metric[] = [
   counter('deadLetters', 'service.skip', failedBy('dead-letter')),
   cacheHitRatio,
   writesRepeated,
+  staleReads,
   worldMetric('requestsWaiting', (worldView) =>
     workingInstances(worldView).reduce((sum, { waiting }) => sum + waiting.size, 0),
   ),
