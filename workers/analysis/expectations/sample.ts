@@ -60,17 +60,18 @@ export function measureSample(text: string, { outcomes, total }: Sample): number
 }
 
 /**
- * Whether chance could still turn the verdict: the bad requests differ from those allowed by less than √3 standard
- * deviations. No bad request among the needed ones is just enough.
+ * Whether chance could still turn the verdict. It holds clearly with √3 standard deviations fewer bad requests than are
+ * allowed, as with none among the needed ones. A miss takes twice that, because counts of rare events scatter upward.
  */
 export function isClose(text: string, sample: Sample): boolean {
   const expectation = parseExpectation(text)!;
   const [bound, percentile, count] = [Number(expectation.bound), percentileOf(expectation), countSample(text, sample)];
   const allowed = percentile ? 1 - percentile / 100 : 1 - bound;
   const margin = 0.999 * Math.sqrt((3 * allowed) / count);
-  if (!percentile) return Math.abs(measureSample(text, sample)! - bound) < margin;
+  const [lowest, highest] = [Math.max(0, 1 - allowed - 2 * margin), Math.min(1, 1 - allowed + margin)];
+  if (!percentile) return lowest < measureSample(text, sample)! && measureSample(text, sample)! < highest;
   const delayMs = (share: number): number => delayAt(allDelays(sample.outcomes), 100 * share, MILLISECOND)!;
-  return delayMs(Math.max(0, 1 - allowed - margin)) <= bound && bound < delayMs(Math.min(1, 1 - allowed + margin));
+  return delayMs(lowest) <= bound && bound < delayMs(highest);
 }
 
 export type SampledRun = {
