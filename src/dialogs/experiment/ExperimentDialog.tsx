@@ -109,7 +109,7 @@ function Form({ session, scenario, variables, experiment }: FormProps): ReactNod
   const limited = typeof varied?.default === 'number' ? varied : undefined;
   const findLimit = async (): Promise<void> => {
     if (!limited) return;
-    const expect = expected.split(/[,，]/).map((each) => each.trim());
+    const expect = expected.split(/[,，](?!\d)/).map((each) => each.trim());
     const vary = [{ name: limited.name, values: labelValue(limited, Number(limited.default)) }];
     const result = await session.simulator.planSweep({ scenario, ...asked, vary, expect });
     refuse(result.ok ? null : result.problem);

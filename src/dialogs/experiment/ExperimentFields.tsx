@@ -7,6 +7,8 @@ import { option } from '../../base/ui/option.tsx';
 import { labelOf } from '../../panels/settings/labels.ts';
 import type { Asked } from './experiment.ts';
 import { settingName, valueName } from './names.ts';
+import { readCount } from '../../../workers/core/model/quantity.ts';
+import { NumberInput } from '../../base/ui/NumberInput.tsx';
 
 type Props = {
   readonly scenario: Scenario;
@@ -43,12 +45,12 @@ export function ExperimentFields({ scenario, variables, asked, change }: Props):
         <legend>{text('experiment.repeat')}</legend>
         <label className="pick">
           {text('experiment.seeds')}
-          <input
-            type="number"
+          <NumberInput
+            isWhole
             min={1}
             max={SEEDS_MAX}
-            value={asked.seeds || ''}
-            onChange={({ target }) => change({ ...asked, seeds: Number(target.value) })}
+            defaultValue={asked.seeds}
+            onChange={({ target }) => change({ ...asked, seeds: readCount(target.value) ?? 0 })}
           />
         </label>
         <label className="pick">

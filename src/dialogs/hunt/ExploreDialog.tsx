@@ -8,11 +8,12 @@ import { Dialog } from '../../base/ui/Dialog.tsx';
 import type { RunDialogProps } from '../../run/state/types.ts';
 import { explore, unexplored, type ExploreState } from './explorer.ts';
 import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
-import { useSearch, parseWholeNumber } from './search.ts';
+import { useSearch } from './search.ts';
 import { CountField, SearchForm } from './SearchForm.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { option } from '../../base/ui/option.tsx';
 import type { OpenRequest } from '../../../workers/service/contract.ts';
+import { readCount } from '../../../workers/core/model/quantity.ts';
 
 /** The form's values. */
 type Asked = { readonly most: string; readonly allowance: Allowance };
@@ -32,7 +33,7 @@ export function ExploreDialog({ session, close }: RunDialogProps): ReactNode {
     allowance: { losses: 0, duplicates: 0, crashes: 0, ...scenario.allows },
   });
   const { state, start, stop } = useSearch<ExploreState>();
-  const most = parseWholeNumber(asked.most);
+  const most = readCount(asked.most);
   const protocols = [...new Set(scenario.processes.map(({ protocol }) => protocol))];
   const begin = (subject: OpenRequest): void => {
     const request = { ...subject, allowance: asked.allowance };

@@ -10,9 +10,10 @@ import { Dialog } from '../../base/ui/Dialog.tsx';
 import type { Session, RunDialogProps } from '../../run/state/types.ts';
 import { initialHuntState, hunt, type HuntState } from './hunter.ts';
 import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
-import { useSearch, parseWholeNumber } from './search.ts';
+import { useSearch } from './search.ts';
 import { CountField, SearchForm } from './SearchForm.tsx';
 import { Story } from './Story.tsx';
+import { readCount } from '../../../workers/core/model/quantity.ts';
 
 /** The form's values. */
 type Asked = { readonly first: string; readonly count: string; readonly faults: readonly FaultKind[] };
@@ -29,7 +30,7 @@ export function HuntDialog({ session, close }: RunDialogProps): ReactNode {
   const { state, start, stop } = useSearch<HuntState>();
   const begin = (subject: OpenRequest): void => {
     const request: HuntRequest = { ...subject, faults: asked.faults };
-    const [first, count] = [parseWholeNumber(asked.first) ?? 1, parseWholeNumber(asked.count) ?? 1];
+    const [first, count] = [readCount(asked.first) ?? 1, readCount(asked.count) ?? 1];
     setTotal(count);
     start(initialHuntState, (pool, tell) => hunt({ pool, request, first, count, now: () => performance.now(), tell }));
   };
@@ -55,8 +56,8 @@ export function HuntDialog({ session, close }: RunDialogProps): ReactNode {
 }
 
 function isValid({ first, count }: Asked): boolean {
-  const seeds = parseWholeNumber(count);
-  return parseWholeNumber(first) !== null && seeds !== null && seeds >= 1 && seeds <= COUNT_MAX;
+  const seeds = readCount(count);
+  return readCount(first) !== null && seeds !== null && seeds >= 1 && seeds <= COUNT_MAX;
 }
 
 function Form({ asked, change }: { readonly asked: Asked; readonly change: (asked: Asked) => void }): ReactNode {

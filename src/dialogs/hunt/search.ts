@@ -51,8 +51,3 @@ export function useOpener(close: () => void): (found: Counterexample | null) => 
     }
   };
 }
-
-/** Parses a whole number; null for any other text. */
-export function parseWholeNumber(text: string): number | null {
-  return /^\d{1,15}$/.test(text.trim()) ? Number(text) : null;
-}

@@ -3,6 +3,8 @@ import { SECOND } from '../../../workers/core/model/time.ts';
 import type { CaptureOptions, PacketsSummary } from '../../../workers/service/contract.ts';
 import { formatCount, formatNumber } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
+import { readBareNumber } from '../../../workers/core/model/quantity.ts';
+import { NumberInput } from '../../base/ui/NumberInput.tsx';
 
 /** Reads the fields of `CaptureChoices`. An empty field sets no option. */
 export function captureOptionsIn(form: HTMLFormElement): CaptureOptions {
@@ -13,8 +15,8 @@ export function captureOptionsIn(form: HTMLFormElement): CaptureOptions {
   });
   return {
     ...(decodeAs && { decodeAs: decodeAs.replaceAll(/\s*=\s*/g, '=').match(/[^\s,，]+/g) ?? [] }),
-    ...(from && { from: Math.round(Number(from) * SECOND) }),
-    ...(to && { to: Math.round(Number(to) * SECOND) }),
+    ...(from && { from: Math.round(readBareNumber(from)! * SECOND) }),
+    ...(to && { to: Math.round(readBareNumber(to)! * SECOND) }),
     ...(filter && { filter }),
   };
 }
@@ -31,11 +33,11 @@ export function CaptureChoices({ summary }: { readonly summary: PacketsSummary }
       <div className="pickrange">
         <label className="pick">
           {text('open.packets.from')}
-          <input name="from" type="number" min="0" step="any" placeholder="0" />
+          <NumberInput name="from" min={0} placeholder="0" />
         </label>
         <label className="pick">
           {text('open.packets.to')}
-          <input name="to" type="number" min="0" step="any" placeholder={String(seconds)} />
+          <NumberInput name="to" min={0} placeholder={String(seconds)} />
         </label>
       </div>
       <label className="pick">

@@ -6,6 +6,8 @@ import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
 import { option } from '../../base/ui/option.tsx';
+import { readBareNumber } from '../../../workers/core/model/quantity.ts';
+import { NumberInput } from '../../base/ui/NumberInput.tsx';
 
 export type GraphOptions = Omit<OpenFileRequest, 'name' | 'bytes'>;
 
@@ -118,14 +120,12 @@ export function GraphChoices({ summary, choice, choose }: Props): ReactNode {
       {costDivide === undefined ? null : (
         <label className="pick">
           {text('open.divide')}
-          <input
-            type="number"
-            min="0"
-            step="any"
+          <NumberInput
+            min={0}
             required
             defaultValue={costDivide}
             key={cost}
-            onChange={(event) => choose({ ...choice, costDivide: event.target.valueAsNumber })}
+            onChange={(event) => choose({ ...choice, costDivide: readBareNumber(event.target.value) ?? Number.NaN })}
           />
           <span className="muted">{text('open.divide.why')}</span>
         </label>

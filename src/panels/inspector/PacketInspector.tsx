@@ -2,7 +2,7 @@ import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { PacketInFlight } from '../../../workers/service/contract.ts';
 import { isAwaitingRelease, positionAt, type PacketId } from '../../../workers/core/model/packet.ts';
-import { parseDuration, type Nanoseconds } from '../../../workers/core/model/time.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { actionsOnPacket } from '../../run/actions/actions.ts';
 import { packetsOf, type PacketFacts } from '../caption/packets.ts';
@@ -18,6 +18,7 @@ import { ActionButton, ActionButtons, InspectorHeader } from '../shared/Inspecto
 import { JsonFields } from './JsonFields.tsx';
 import { Sender } from './Sender.tsx';
 import { Section } from '../../base/ui/Section.tsx';
+import { readField } from './quantities.ts';
 
 const ChangeForm = lazyComponent(() => import('../packets/ChangeForm.tsx'), 'ChangeForm');
 const BytesSection = lazyComponent(() => import('../packets/BytesSection.tsx'), 'BytesSection');
@@ -167,7 +168,7 @@ function DelayBy({ session, packet }: { readonly session: Session; readonly pack
   const [typed, setTyped] = useState('10 ms');
   const [wrong, setWrong] = useState(false);
   const act = (): void => {
-    const by = /[a-zµ]$/.test(typed.trim()) ? parseDuration(typed) : null;
+    const by = readField('latency', typed);
     setWrong(by === null || by <= 0);
     if (by !== null && by > 0) void session.act({ kind: 'delay', packet, by });
   };

@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { TypedField, type ParseResult } from '../../base/ui/TypedField.tsx';
-import { readQuantity, showQuantity, type Quantity } from './quantities.ts';
+import { readField, showQuantity, type Quantity } from './quantities.ts';
+import { hasAmbiguousComma } from '../../../workers/core/model/quantity.ts';
 
 type Props = {
   readonly quantity: Quantity;
@@ -28,6 +29,7 @@ export function QuantityField({ quantity, value, whose, change }: Props): ReactN
 }
 
 export function parseQuantity(quantity: Quantity, typed: string, text: Translate): ParseResult<number> {
-  const value = readQuantity(quantity, typed);
-  return value === null ? { problem: text(`quantity.${quantity}.expected`) } : { value };
+  const value = readField(quantity, typed);
+  if (value !== null) return { value };
+  return { problem: text(hasAmbiguousComma(typed) ? 'quantity.comma' : `quantity.${quantity}.expected`) };
 }

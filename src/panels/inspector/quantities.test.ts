@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { defaultDirection } from '../../../workers/core/model/topology.ts';
 import { directionOrder } from '../../run/interventions/sentences.ts';
-import { readQuantity, showQuantity } from './quantities.ts';
+import { readField, showQuantity } from './quantities.ts';
 
 describe('a parameter of a link or a clock', () => {
   test.each(directionOrder)('%s: what is shown can be typed back', (quantity) => {
     const value = defaultDirection[quantity] ?? 0;
-    expect(readQuantity(quantity, showQuantity(quantity, value))).toBe(value);
+    expect(readField(quantity, showQuantity(quantity, value))).toBe(value);
   });
 
   test.each([
@@ -15,12 +15,14 @@ describe('a parameter of a link or a clock', () => {
     ['drift', -1_000_000],
     ['drift', 500],
   ] as const)('%s %i of a clock: what is shown can be typed back', (quantity, value) => {
-    expect(readQuantity(quantity, showQuantity(quantity, value))).toBe(value);
+    expect(readField(quantity, showQuantity(quantity, value))).toBe(value);
   });
 
   test.each([
     ['cost', '65535', 65_535],
     ['latency', '1.5 ms', 1_500_000],
+    ['latency', '1,5 ms', 1_500_000],
+    ['bandwidth', '1 MB/s', 8_000_000],
     ['latency', '250us', 250_000],
     ['bandwidth', '∞', 0],
     ['bandwidth', '10 Mbit/s', 10_000_000],
@@ -35,7 +37,7 @@ describe('a parameter of a link or a clock', () => {
     ['drift', '1,000,000', 1_000_000],
     ['drift', '-0', 0],
   ] as const)('%s %s is read', (quantity, typed, value) => {
-    expect(readQuantity(quantity, typed)).toBe(value);
+    expect(readField(quantity, typed)).toBe(value);
   });
 
   test.each([
@@ -43,6 +45,8 @@ describe('a parameter of a link or a clock', () => {
     ['cost', '65536'],
     ['cost', '0'],
     ['cost', '1.5'],
+    ['cost', '1,5'],
+    ['latency', '1,500 ms'],
     ['latency', '5'],
     ['latency', '-1 ms'],
     ['bandwidth', '10'],
@@ -56,6 +60,6 @@ describe('a parameter of a link or a clock', () => {
     ['drift', '-1000001'],
     ['drift', '0.5 ppm'],
   ] as const)('%s %s is refused', (quantity, typed) => {
-    expect(readQuantity(quantity, typed)).toBeNull();
+    expect(readField(quantity, typed)).toBeNull();
   });
 });

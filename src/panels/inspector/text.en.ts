@@ -79,6 +79,7 @@ export const texts = {
   'quantity.reordering': 'Reordering',
   'quantity.offset': 'Offset',
   'quantity.drift': 'Drift',
+  'quantity.comma': 'This comma can be read in two ways. Write decimals as 1.5, and thousands as 1500.',
   'quantity.offset.expected': 'Enter a time with its unit, such as 200 ms; with −200 ms the clock is behind.',
   'quantity.drift.expected': 'Enter whole parts per million from −1,000,000 (stopped) to 1,000,000 (twice as fast).',
   'quantity.cost.expected': 'A cost is a whole number from 1 to 65535.',

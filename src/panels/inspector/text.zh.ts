@@ -79,6 +79,7 @@ export const texts = {
   'quantity.reordering': '乱序率',
   'quantity.offset': '时钟偏差',
   'quantity.drift': '时钟漂移',
+  'quantity.comma': '这个逗号有两种读法。小数请写成 1.5，千位请写成 1500。',
   'quantity.offset.expected': '请输入时间和单位，例如 200 ms；−200 ms 表示慢 200 ms。',
   'quantity.drift.expected': '请输入 −1,000,000（停止）到 1,000,000（快一倍）之间的整数，单位为百万分之一（ppm）。',
   'quantity.cost.expected': '代价是 1 到 65535 之间的整数。',

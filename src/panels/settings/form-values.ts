@@ -5,6 +5,7 @@ import type { Parameter, Scenario } from '../../../workers/core/model/scenario.t
 import { misfit } from '../controls/values.ts';
 import { comparedParameters } from '../../run/settings/compared.ts';
 import { parseFieldValue, showValue } from '../../run/settings/values.ts';
+import { readCount } from '../../../workers/core/model/quantity.ts';
 
 /** The fields' texts, by parameter name. */
 export type FormValues = { readonly [name: string]: string };
@@ -40,7 +41,7 @@ export function requestOf(scenario: Scenario, seed: string, typed: FormValues): 
   // Disabled rules are passed separately, so clear the old ones, which may be enabled again.
   return {
     scenario: { ...scenario, bugs: [] },
-    seed: /^\d+$/.test(seed.trim()) ? Number(seed) : Number.NaN,
+    seed: readCount(seed) ?? Number.NaN,
     set: changedValues(scenario, typed),
   };
 }

@@ -1,6 +1,7 @@
 /** Parses the input of "Go to": a step, or a time. */
-import { SECOND, parseDuration, type Nanoseconds } from '../../../workers/core/model/time.ts';
+import { parseDuration, type Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Player, Session } from '../../run/state/types.ts';
+import { readCount, splitUnit } from '../../../workers/core/model/quantity.ts';
 
 export type Position = { readonly event: number } | { readonly time: Nanoseconds };
 
@@ -8,10 +9,10 @@ export type Position = { readonly event: number } | { readonly time: Nanoseconds
  * Reads `611` or `9,730` as a step, `10.2 s`, `15ms` or a bare `10.2` (seconds) as a time; null where it is neither.
  */
 export function parsePosition(written: string): Position | null {
-  const text = written.trim();
-  if (/^\d[\d,]*$/.test(text)) return { event: Number(text.replaceAll(',', '')) };
-  if (/^\d*\.\d+$/.test(text)) return { time: Math.round(Number(text) * SECOND) };
-  const time = parseDuration(text);
+  const [digits, unit] = splitUnit(written);
+  const event = digits.includes('.') ? null : readCount(written);
+  if (event !== null) return { event };
+  const time = parseDuration(unit === '' ? `${digits}s` : written);
   return time === null ? null : { time };
 }
 

@@ -61,5 +61,5 @@ test('what is no value of the type stays as it was typed, for the simulator to r
 test('a number may be typed with commas between its thousands, unless commas part a list', () => {
   expect(parseFieldValue(parameter('integer'), '1,250,000')).toBe(1_250_000);
   expect(parseFieldValue(parameter('integer', true), '125,100')).toEqual([125, 100]);
-  expect(parseFieldValue(parameter('number'), '0,125')).toBe('0,125');
+  expect(parseFieldValue(parameter('number'), '0,125')).toBe(0.125);
 });

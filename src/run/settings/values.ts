@@ -1,7 +1,9 @@
 import type { Json } from '../../../workers/core/util/json.ts';
 import type { Range } from '../../../workers/core/model/setting.ts';
-import { parseDuration, writeDuration } from '../../../workers/core/model/time.ts';
+import { writeDuration } from '../../../workers/core/model/time.ts';
 import type { Traced } from '../../../workers/core/model/trace.ts';
+import { readQuantityOrZero } from '../../../workers/core/model/quantity.ts';
+import { readSettingNumber, splitList, type TypedRange } from '../../../workers/core/model/units.ts';
 
 /** Formats a setting's value for its input field, in a form that `parseFieldValue` parses back. */
 export function showValue(range: Range, value: Json): string {
@@ -36,23 +38,21 @@ function showOne({ type }: Range, value: Json): string {
 /**
  * Parses a field's text. Text that does not fit the type is passed on, so that the simulator reports what it expected.
  */
-export function parseFieldValue(range: Range, typed: string): Json {
+export function parseFieldValue(range: TypedRange, typed: string): Json {
   if (range.list && typed.trim() === '') return [];
-  return range.list ? typed.split(',').map((item) => readOne(range, item.trim())) : readOne(range, typed.trim());
+  return range.list ? splitList(range, typed).map((item) => readOne(range, item)) : readOne(range, typed.trim());
 }
 
-function readOne({ type }: Range, typed: string): Json {
-  switch (type) {
+function readOne(range: TypedRange, typed: string): Json {
+  switch (range.type) {
     case 'integer':
-    case 'number': {
-      // Accept thousands separators, because the page itself displays numbers as 125,000.
-      const plain = /^[1-9]\d{0,2}(,\d{3})+$/.test(typed) ? typed.replaceAll(',', '') : typed;
-      return plain !== '' && Number.isFinite(Number(plain)) ? Number(plain) : typed;
-    }
+    case 'number':
+      return readSettingNumber(range, typed) ?? typed;
     case 'boolean':
       return typed === 'true' ? true : typed === 'false' ? false : typed;
     case 'duration':
-      return parseDuration(typed) ?? typed;
+      // A bare number would be nanoseconds, which nobody means.
+      return readQuantityOrZero(typed, 'duration') ?? typed;
     case 'text':
     case 'node':
     case 'trace':

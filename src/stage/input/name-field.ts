@@ -9,6 +9,7 @@ import { isTaken } from '../editor/system/document.ts';
 import { editingOf } from '../editor/system/editing.ts';
 import { findNameProblem } from '../editor/system/parts-board.ts';
 import { openInlineField } from '../gestures/inline-field.ts';
+import { readBareNumber } from '../../../workers/core/model/quantity.ts';
 
 /** The field's position and initial value. `there` resolves once its node or link is on the sheet. */
 export type FieldTarget = { readonly at: Point; readonly value: string; readonly there: Promise<void> };
@@ -68,8 +69,8 @@ function writtenAt({ scene, picture }: StageContext, { kind, id }: Selection): F
 }
 
 function costIn(typed: string): number | null {
-  const cost = Number(typed.replace(',', '.'));
-  return typed !== '' && Number.isFinite(cost) && cost >= 0 ? cost : null;
+  const cost = readBareNumber(typed);
+  return cost !== null && cost >= 0 ? cost : null;
 }
 
 function rename(session: Session, node: string, label: string): void {

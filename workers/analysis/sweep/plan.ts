@@ -13,13 +13,13 @@ import { fileError } from '../../io/text/file-error.ts';
 import { shown } from '../../io/text/input-error.ts';
 import { pointsOf } from './report/points.ts';
 import { declaring, ratesAtLoad, undeclaredParameters } from '../../io/scenarios/short/source.ts';
+import { isNumeric } from '../../core/model/units.ts';
+import { readQuantity, readQuantityOrZero } from '../../core/model/quantity.ts';
 
 export const VALUES_MAX = 100;
 export const RUNS_MAX = 100_000;
 /** The number of values in a range without a step. */
 const VALUES_USUAL = 10;
-
-const isNumeric = ({ type }: Parameter): boolean => type === 'integer' || type === 'number' || type === 'duration';
 
 /** `FROM..TO:STEP`. A number without a unit has that of the others: `10..100ms:10`. */
 function readRange(scenario: Scenario, parameter: Parameter, text: string): readonly number[] {
@@ -108,8 +108,8 @@ export function seedsAlone({ id }: Scenario, seeds: number): readonly SweepAxis[
 
 /** `10%`, `2s` or `0`. */
 export function readWarmUp(text: string): WarmUp {
-  const percent = /^\s*(\d{1,2}(?:\.\d+)?)\s*%\s*$/.exec(text)?.[1];
-  if (percent !== undefined) return { share: tidy(Number(percent) / 100) };
+  const share = readQuantity(text, 'share');
+  if (share !== null && share >= 0 && share < 1) return { share };
   const time = readTime(text);
   if (time === null) throw fileError('sweep.warm-up', { found: shown(text) });
   return time === 0 ? { share: 0 } : { time };
@@ -124,7 +124,7 @@ export function readUntil(text: string): Nanoseconds {
 
 /** A duration needs its unit: a bare `30` would be 30 ns. */
 function readTime(text: string): Nanoseconds | null {
-  return /^\s*0\s*$|[a-z]\s*$/.test(text) ? parseDuration(text) : null;
+  return readQuantityOrZero(text, 'duration') === null ? null : parseDuration(text);
 }
 
 /** Reads the page's form, and checks every point. */

@@ -12,6 +12,7 @@ import { maelstromSettings, NEMESES } from '../../protocols/maelstrom/maelstrom/
 import { readSource } from '../system/input.ts';
 import { CommandError } from '../system/terminal.ts';
 import type { StrictOptions } from '../system/strict.ts';
+import { readBareNumber } from '../../core/model/quantity.ts';
 
 /** The flags that set an option. */
 type SettingName =
@@ -36,7 +37,7 @@ export type MaelstromOptions = StrictOptions & { readonly [name in SettingName]?
 };
 
 /** A non-number stays text, and is rejected by the setting's type. */
-const number = (text: string): Json => (/^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text) ? Number(text) : text);
+const number = (text: string): Json => readBareNumber(text) ?? text;
 
 function time(unit: number): (text: string) => Json {
   return (text) => {

@@ -3,6 +3,7 @@
  */
 import { MILLISECOND, parseDuration } from './time.ts';
 import { workStates } from './work/state.ts';
+import { readBareNumber, readQuantity, splitUnit } from './quantity.ts';
 
 const comparisons = {
   '<=': (value, bound) => value <= bound,
@@ -43,15 +44,14 @@ export const EXPECTATION_LENGTH_MAX = 160;
 /** Parses the right side of an expectation: a number, a percentage, a duration, a rate or a state. */
 function parseBound(text: string, figure: string): number | string | null {
   if (figure === 'state') return workStates.find((state) => state === text) ?? null;
-  const [, digits, unit] = /^(\d+(?:\.\d+)?|\.\d+) ?(.*)$/.exec(text) ?? [];
-  if (digits === undefined) return null;
-  if (unit === '' || (unit === '/s' && /PerS(econd)?$/.test(figure))) return Number(digits);
+  const [digits, unit] = splitUnit(text);
+  if (digits.startsWith('-')) return null;
+  if (unit === '' || (unit === '/s' && /PerS(econd)?$/.test(figure))) return readBareNumber(digits);
   if (figure.endsWith('Ms')) {
-    const duration = parseDuration(`${digits}${unit}`);
+    const duration = parseDuration(text);
     return duration === null ? null : duration / MILLISECOND;
   }
-  if (unit !== '%') return null;
-  return Number(figure.endsWith('Percent') ? digits : `${digits}e-2`);
+  return unit === '%' && figure.endsWith('Percent') ? readBareNumber(digits) : readQuantity(text, 'share');
 }
 
 /** Parses an assertion such as `reliability >= 99.9%`; null if the text is not a valid assertion. */

@@ -15,7 +15,7 @@ export const linkSettings = {
   latency: { type: 'duration', default: defaultDirection.latency, maximum: DAY },
   jitter: { type: 'duration', default: defaultDirection.jitter, maximum: DAY },
   bandwidth: { type: 'integer', default: defaultDirection.bandwidth, minimum: 0 },
-  queue: { type: 'integer', default: defaultDirection.queue, minimum: 0 },
+  queue: { type: 'integer', default: defaultDirection.queue, minimum: 0, unit: 'bytes' },
   loss: { type: 'number', default: defaultDirection.loss, minimum: 0, maximum: 1 },
   duplication: { type: 'number', default: defaultDirection.duplication, minimum: 0, maximum: 1 },
   reordering: { type: 'number', default: 0, minimum: 0, maximum: 1 },

@@ -10,6 +10,7 @@ import { shown } from '../util/shown.ts';
 import { TIME_MAX, type Nanoseconds } from './time.ts';
 import type { NodeId } from './topology.ts';
 import { isTraced, type Traced } from './trace.ts';
+import { hasAmbiguousComma } from './quantity.ts';
 
 /** The highest number of workers or connections. The short form writes it as `unlimited`. */
 export const UNLIMITED = 100_000;
@@ -141,7 +142,7 @@ export type RequestOf<R extends Requests> = VariantOf<'kind', R>;
 /** A validation error: the translation key of its message, and the message's arguments. */
 export type Misfit = {
   readonly key:
-    | `settings.${'integer' | 'number' | 'boolean' | 'text' | 'choice' | 'between' | 'duration' | 'node' | 'trace' | 'prime' | 'list' | 'minimum' | 'maximum' | 'least' | 'too-long' | 'minimum-with' | 'maximum-with'}`
+    | `settings.${'integer' | 'number' | 'boolean' | 'text' | 'choice' | 'between' | 'duration' | 'node' | 'trace' | 'prime' | 'list' | 'minimum' | 'maximum' | 'least' | 'too-long' | 'comma' | 'minimum-with' | 'maximum-with'}`
     | `value.${'missing' | 'type' | 'unknown-key' | 'one-of' | 'too-few'}`
     | `settings.${'route' | 'event' | 'arrow' | 'cycle'}`
     | 'scenario.duplicate';
@@ -184,6 +185,9 @@ function misfitOfOne(range: Range, value: Json, name: string, nodes: Nodes): Mis
   const wrong = (): Misfit => ({ key: `settings.${range.type}`, args: { name, found: shown(value) } });
   if (range.type === 'duration' && typeof value === 'number' && value > TIME_MAX) {
     return { key: 'settings.too-long', args: { name } };
+  }
+  if (['integer', 'number', 'duration'].includes(range.type) && typeof value === 'string' && hasAmbiguousComma(value)) {
+    return { key: 'settings.comma', args: { name, found: shown(value) } };
   }
   switch (range.type) {
     case 'integer':

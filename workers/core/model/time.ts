@@ -1,3 +1,5 @@
+import { readQuantity, splitUnit } from './quantity.ts';
+
 /** Virtual time: a whole number of nanoseconds since the start of the run, below 2^53 (104 days). */
 export type Nanoseconds = number;
 
@@ -10,26 +12,13 @@ export const DAY: Nanoseconds = 86_400 * SECOND;
 /** The last instant that a run may reach. */
 export const TIME_MAX: Nanoseconds = Number.MAX_SAFE_INTEGER;
 
-const unitSizes: readonly (readonly [string, Nanoseconds])[] = [
-  ['ns', 1],
-  ['us', MICROSECOND],
-  ['µs', MICROSECOND],
-  ['ms', MILLISECOND],
-  ['min', 60 * SECOND],
-  ['s', SECOND],
-  ['h', 3600 * SECOND],
-];
-
 /**
  * Reads a duration such as `10s`, `1.5ms` or `250us` (a bare number is nanoseconds).
  * @returns whole nanoseconds, or null where the text is no duration or is out of range.
  */
 export function parseDuration(text: string, maximum = TIME_MAX): Nanoseconds | null {
-  const match = /^(\d+(?:\.\d+)?)\s*(ns|us|µs|ms|min|s|h)?$/.exec(text.trim());
-  if (!match) return null;
-  const size = unitSizes.find(([unit]) => unit === (match[2] ?? 'ns'))?.[1] ?? 1;
-  const value = Math.round(Number(match[1]) * size);
-  return value <= maximum ? value : null;
+  const value = readQuantity(splitUnit(text)[1] === '' ? `${text}ns` : text, 'duration');
+  return value !== null && value >= 0 && value <= maximum ? value : null;
 }
 
 /** Formats a duration so that `parseDuration` can read the text: `250ms`. */

@@ -1,54 +1,7 @@
-/** Numbers with units, as people write them: `80ms`, `1%`, `10Mbit/s`, `200/s`, `64kB`. */
+/** What a setting measures, and how its value is typed and written: `80ms`, `1%`, `10Mbit/s`, `200/s`, `64kB`. */
+import { readBareNumber, readQuantity, splitNumbers, units, type Quantity, type Units } from './quantity.ts';
 import type { Range } from './setting.ts';
 import { writeDuration } from './time.ts';
-
-type Units = readonly (readonly [names: string, size: number])[];
-
-const times = (second: number): Units => [
-  ['h', 3600 * second],
-  ['min', 60 * second],
-  ['s', second],
-  ['ms', second / 1e3],
-  ['us µs μs', second / 1e6],
-  ['ns', second / 1e9],
-];
-
-/** The units of each quantity: their spellings, and the factor that converts them to the number stored in a setting. */
-const units = {
-  duration: times(1e9),
-  milliseconds: times(1e3),
-  share: [['%', 0.01]],
-  drift: [
-    ['ppm', 1],
-    ['%', 10_000],
-  ],
-  rate: [
-    ['/s', 1],
-    ['/ms', 1000],
-    ['/min', 1 / 60],
-    ['/h', 1 / 3600],
-  ],
-  bandwidth: [
-    ['Gbit/s Gb/s Gbps', 1e9],
-    ['Mbit/s Mb/s Mbps', 1e6],
-    ['kbit/s kb/s kbps Kbps', 1e3],
-    ['bit/s b/s bps', 1],
-    ['GB/s', 8e9],
-    ['MB/s', 8e6],
-    ['kB/s', 8e3],
-  ],
-  bytes: [
-    ['GB', 1e9],
-    ['MB', 1e6],
-    ['kB KB', 1e3],
-    ['GiB', 1024 * 1024 * 1024],
-    ['MiB', 1024 * 1024],
-    ['KiB', 1024],
-    ['B', 1],
-  ],
-} as const satisfies { readonly [quantity: string]: Units };
-
-export type Quantity = keyof typeof units;
 
 /** Patterns that infer what a setting measures from its name. */
 const named: readonly (readonly [RegExp, Quantity])[] = [
@@ -68,14 +21,23 @@ export function quantityOf({ type, maximum = Infinity, unit }: Range, name: stri
   return named.find(([pattern]) => pattern.test(name))?.[1] ?? null;
 }
 
-/** Parses a number with a unit, such as `10Mbit/s`; null if the text is not a number with a unit of this quantity. */
-export function readQuantity(text: string, quantity: Quantity): number | null {
-  const [, digits, unit = ''] = /^([+-]?(?:\d+\.?\d*|\.\d+))\s*(\S+)$/.exec(text.trim()) ?? [];
-  const size = units[quantity].find(([names]) => names.split(' ').includes(unit))?.[1];
-  if (digits === undefined || size === undefined) return null;
-  const value = Number(digits) * size;
-  // Rounding removes the floating-point error, so that 7% is exactly 0.07.
-  return (quantity === 'duration' ? Math.round(value) : Number(value.toPrecision(15))) + 0;
+/** A setting that is typed: a scenario's parameter has the units of the setting that it sets. */
+export type TypedRange = Range & { readonly name?: string; readonly sets?: readonly { readonly config: string }[] };
+
+export const quantityOfParameter = (parameter: TypedRange): Quantity | null =>
+  quantityOf(parameter, parameter.sets?.[0]?.config ?? parameter.name ?? '');
+
+export const isNumeric = ({ type }: Range): boolean => type === 'integer' || type === 'number' || type === 'duration';
+
+/** A setting's number, with one of its units or bare; null for any other text. A bare duration is in nanoseconds. */
+export function readSettingNumber(range: TypedRange, text: string): number | null {
+  const quantity = quantityOfParameter(range);
+  return readBareNumber(text, range.type === 'integer') ?? (quantity && readQuantity(text, quantity));
+}
+
+/** The items of a setting's typed list. */
+export function splitList(range: Range, text: string): readonly string[] {
+  return isNumeric(range) ? splitNumbers(text, range.type === 'integer') : text.split(',').map((item) => item.trim());
 }
 
 function formatWithUnit(value: number, quantity: Quantity): string {

@@ -2,12 +2,13 @@ import type { Parameter, Scenario } from '../../core/model/scenario.ts';
 import { parseDuration } from '../../core/model/time.ts';
 import type { Json } from '../../core/util/json.ts';
 import { InputError } from '../text/input-error.ts';
-import { readNumber } from './setting-units.ts';
 import { findParameter } from './settings.ts';
+import { readBareNumber } from '../../core/model/quantity.ts';
+import { readSettingNumber, splitList } from '../../core/model/units.ts';
 
 /** Parses one typed value; anything but a number or a boolean stays text, and is rejected by its type. */
 function readOne(parameter: Parameter, text: string): Json {
-  if (parameter.type === 'integer' || parameter.type === 'number') return readNumber(parameter, text) ?? text;
+  if (parameter.type === 'integer' || parameter.type === 'number') return readSettingNumber(parameter, text) ?? text;
   if ((parameter.type === 'boolean' || parameter.orBoolean) && ['true', 'false'].includes(text)) return text === 'true';
   return parameter.type === 'duration' ? (parseDuration(text, Infinity) ?? text) : text;
 }
@@ -18,11 +19,11 @@ function readOne(parameter: Parameter, text: string): Json {
  */
 export function readSetting(scenario: Scenario, name: string, text: string): Json {
   const parameter = findParameter(scenario, name);
-  if (scenario.source && parameter.type === 'duration' && Number(text) > 0) {
+  if (scenario.source && parameter.type === 'duration' && (readBareNumber(text) ?? 0) > 0) {
     throw new InputError('short.no-unit', { path: name, found: text });
   }
   if (parameter.list && text.trim() === '') return [];
   return parameter.list
-    ? text.split(',').map((item) => readOne(parameter, item.trim()))
+    ? splitList(parameter, text).map((item) => readOne(parameter, item))
     : readOne(parameter, text.trim());
 }

@@ -103,6 +103,8 @@ export const texts = {
   'value.when': '{path} is {found}; a duration such as "10s", or an object with "time" in nanoseconds, is expected.',
 
   'short.no-unit': '{path} is {found}, without a unit; write {found}ms or {found}s.',
+  'short.not-in-place':
+    'This edit was not made, because the file would lose its comments and layout. Make it under “Text”.',
 
   'scenario.unknown': 'There is no built-in scenario {id}.',
   'scenario.version': 'version is {found}; this program reads version {expected}.',
@@ -155,6 +157,7 @@ export const texts = {
   'settings.overridden': '{by} sets {name} too; only one of the two is expected.',
   'settings.integer': '{name} is {found}; a whole number is expected.',
   'settings.number': '{name} is {found}; a number is expected.',
+  'settings.comma': '{name} is {found}, which can be read in two ways; write decimals as 1.5, and thousands as 1500.',
   'settings.boolean': '{name} is {found}; true or false is expected.',
   'settings.text': '{name} is {found}; a text is expected.',
   'settings.choice': '{name} is {found}; one of these is expected: {known}.',

@@ -94,6 +94,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'value.when': '{path} 是 {found}，应当是 "10s" 这样的时长，或者带有 "time"（纳秒）的对象。',
 
   'short.no-unit': '{path} 是 {found}，缺少单位，请写成 {found}ms 或 {found}s。',
+  'short.not-in-place': '这处修改没有生效，因为文件会因此丢失注释和排版。请到“文本”里直接修改。',
 
   'scenario.unknown': '没有内置场景 {id}。',
   'scenario.version': 'version 字段是 {found}，这个程序只能读取版本 {expected}。',
@@ -142,6 +143,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'settings.overridden': '{by} 也会设置 {name}，两者只能给出一个。',
   'settings.integer': '{name} 是 {found}，应当是整数。',
   'settings.number': '{name} 是 {found}，应当是数字。',
+  'settings.comma': '{name} 是 {found}，其中的逗号有两种读法；小数请写成 1.5，千位请写成 1500。',
   'settings.boolean': '{name} 是 {found}，应当是 true 或 false。',
   'settings.text': '{name} 是 {found}，应当是文本。',
   'settings.choice': '{name} 是 {found}，应当是以下之一：{known}。',

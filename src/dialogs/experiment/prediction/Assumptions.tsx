@@ -4,6 +4,8 @@ import type { JsonObject } from '../../../../workers/core/util/json.ts';
 import type { Limit } from '../../../../workers/service/contract.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import { Switch } from '../../../base/ui/Switch.tsx';
+import { readBareNumber, readCount } from '../../../../workers/core/model/quantity.ts';
+import { NumberInput } from '../../../base/ui/NumberInput.tsx';
 
 /** The user's input: the p99 limit in ms, and the pool sizes. */
 export type Answers = { readonly p99: number; readonly sizes: ReadonlyMap<string, number> };
@@ -26,22 +28,15 @@ export function Assumptions({ document, p99, limit, submit, setBlocking, childre
   const asked = listPoolSizes(document).filter(({ kind, value }) => kind !== 'requests' || value !== null);
   const givingWay = [limit, limit?.band?.fewest].map((each) => each?.beyond?.bottleneck);
   const send = (): void => {
-    const sizes = [...typed].flatMap(([name, size]) => (size === '' ? [] : [[name, Number(size)] as const]));
-    submit({ p99: Number(typedP99), sizes: new Map(sizes) });
+    const sizes = [...typed].flatMap(([name, size]) => (size.trim() === '' ? [] : [[name, readCount(size)!] as const]));
+    submit({ p99: readBareNumber(typedP99) ?? p99, sizes: new Map(sizes) });
     setTyped(new Map());
   };
   return (
     <form className="experimentform predictionform" onSubmit={(event) => (event.preventDefault(), send())}>
       <label className="pick">
         {text('prediction.p99')}
-        <input
-          type="number"
-          min={0.001}
-          step="any"
-          required
-          value={typedP99}
-          onChange={({ target }) => setTypedP99(target.value)}
-        />
+        <NumberInput min={0.001} required value={typedP99} onChange={({ target }) => setTypedP99(target.value)} />
       </label>
       <fieldset>
         <legend>{text('prediction.pools')}</legend>
@@ -91,8 +86,8 @@ function PoolSizeField({ size, matters, typed, type }: FieldProps): ReactNode {
   return (
     <label className={matters ? 'pick predictionpool matters' : 'pick predictionpool'}>
       <b title={name}>{text(`prediction.field.${kind}`, nameParts(name))}</b>
-      <input
-        type="number"
+      <NumberInput
+        isWhole
         min={1}
         max={MAXIMA[kind] ?? 100_000}
         placeholder={String(value ?? '∞')}

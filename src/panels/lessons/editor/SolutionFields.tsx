@@ -55,8 +55,6 @@ function SolutionField({ scenario, parameter, value, change }: FieldProps): Reac
   const label = fullLabelOf(scenario, parameter);
   const shown = value === undefined ? '' : showValue(parameter, value);
   const read = (typed: string): ParseResult<Json> => {
-    // A bare number would be nanoseconds, which nobody means.
-    if (parameter.type === 'duration' && Number(typed) > 0) return { problem: text('lesson.editor.duration') };
     const result = readSetting(parameter, typed, label);
     return 'wrong' in result ? { problem: text(result.wrong.key, result.wrong.args) } : result;
   };

@@ -15,6 +15,7 @@ import { addressAt } from '../../../run/state/branches.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { rewritten } from './draft.ts';
 import { MenuButton } from '../../../base/ui/MenuButton.tsx';
+import { readBareNumber, readCount } from '../../../../workers/core/model/quantity.ts';
 
 type TextProps = {
   readonly label: string;
@@ -139,9 +140,10 @@ type NumberProps = {
 export function NumberField({ label, value, change, isWhole = false }: NumberProps): ReactNode {
   const text = useText();
   const read = (typed: string): ParseResult<number> => {
-    const number = Number(typed);
-    const fits = isWhole ? Number.isSafeInteger(number) && number >= 0 : Number.isFinite(number);
-    return fits ? { value: number } : { problem: text(isWhole ? 'lesson.editor.whole' : 'lesson.editor.number') };
+    const number = isWhole ? readCount(typed) : readBareNumber(typed);
+    return number === null
+      ? { problem: text(isWhole ? 'lesson.editor.whole' : 'lesson.editor.number') }
+      : { value: number };
   };
   return <OptionalField label={label} shown={value === undefined ? '' : String(value)} read={read} change={change} />;
 }
@@ -151,7 +153,7 @@ export function DurationField({ label, value, change }: Omit<NumberProps, 'isWho
   const text = useText();
   const read = (typed: string): ParseResult<number> => {
     // A bare number would be nanoseconds, which nobody means.
-    const time = Number(typed) > 0 ? null : parseDuration(typed);
+    const time = readBareNumber(typed, true) ? null : parseDuration(typed);
     return time === null ? { problem: text('lesson.editor.duration') } : { value: time };
   };
   return (

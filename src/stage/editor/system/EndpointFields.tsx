@@ -23,6 +23,7 @@ import { EndpointFigures } from './EndpointFigures.tsx';
 import { StepFields } from './StepFields.tsx';
 import { balanceMix, listEndpoints, readMix, withWorkAsSteps } from './steps.ts';
 import { shownValue } from './values.ts';
+import { readBareNumber } from '../../../../workers/core/model/quantity.ts';
 
 type Props = { readonly editing: Editing; readonly form: ShortForm; readonly part: string };
 type Endpoints = ReadonlyMap<string, readonly Json[]>;
@@ -124,8 +125,8 @@ export function MixFields({ editing, form: { document, kinds }, part }: Props): 
   const mix = isObject(given['calls']) ? readMix(given['calls']) : ends.length === 1 && new Map([[ends[0]!, 100]]);
   if (!mix || (possible.length < 2 && !isObject(given['calls']))) return null;
   const read = (typed: string): ParseResult<number> => {
-    const value = Number(typed.replace(/\s*%$/, ''));
-    return value >= 0 && value <= 100 ? { value } : { problem: text('system.mix.how') };
+    const value = readBareNumber(typed.replace(/[%％]\s*$/, ''));
+    return value !== null && value >= 0 && value <= 100 ? { value } : { problem: text('system.mix.how') };
   };
   const set = (end: string, percent: number): void => {
     const all = new Map(possible.map((each) => [each, each === end ? percent : (mix.get(each) ?? 0)]));

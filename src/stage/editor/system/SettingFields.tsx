@@ -17,6 +17,7 @@ import { freeName, listOf, withValue } from './document.ts';
 import { choiceLabel, settingName } from './names.ts';
 import { isRange, shownValue, typedValue } from './values.ts';
 import { SettingInput } from '../../../base/ui/SettingInput.tsx';
+import { splitList } from '../../../../workers/core/model/units.ts';
 
 /** Undefined removes a value, so that its default applies. */
 export type Change = (value: Json | undefined) => void;
@@ -81,7 +82,9 @@ function Field({ shape, id, name, value, change }: FieldProps<Range>): ReactNode
   const shown = shownValue(shape, id, value);
   const read = (typed: string): ParseResult<Json | undefined> => {
     if (typed.trim() === '') return { value: undefined };
-    const items = (shape.list ? typed.split(',') : [typed]).map((item) => typedValue(shape, id, item.trim(), shown));
+    const items = (shape.list ? splitList(shape, typed) : [typed]).map((item) =>
+      typedValue(shape, id, item.trim(), shown),
+    );
     const [written, plain] = [0, 1].map((side) => (shape.list ? items.map((item) => item[side]!) : items[0]![side]!));
     const misfit = validateValue(shape, plain!, name, null);
     return misfit

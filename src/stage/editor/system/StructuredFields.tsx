@@ -1,7 +1,7 @@
 /** Fields for settings that may be more than a number: a service time, a rate, and the count of instances. */
 import { use, type ReactNode } from 'react';
 import type { Declarations } from '../../../../workers/service/contract.ts';
-import { readQuantity } from '../../../../workers/core/model/units.ts';
+import { readQuantity } from '../../../../workers/core/model/quantity.ts';
 import { isObject, objectIn, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import { IconButton } from '../../../base/ui/IconButton.tsx';

@@ -1,11 +1,12 @@
 /** Reads and edits a part's steps, and the clients' mix, in the document. */
 import { isSameJson } from '../../../../workers/core/util/canonical.ts';
 import { isObject, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
+import { readSettingNumber } from '../../../../workers/core/model/units.ts';
 
 /** Maps an arrow's end to a new one; undefined removes the arrow. */
 export type ChangeEnd = (end: string) => string | undefined;
 
-const listed = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : value ? [value] : []);
+const listed = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : [value ?? []].flat());
 
 /** A step that is only a part's name is a call. */
 export const stepAsObject = (step: Json): JsonObject => (isObject(step) ? step : { call: step });
@@ -42,7 +43,7 @@ function changeSteps(steps: readonly Json[], key: 'call' | 'publish', change: Ch
     const { otherwise, ...own } = stepAsObject(step);
     if ('parallel' in own) {
       const parallel = changeSteps(listed(own['parallel']), key, change);
-      return parallel.length > 0 ? [{ parallel }] : [];
+      return parallel.length > 0 ? [{ ...own, parallel }] : [];
     }
     const before = own[key];
     if (typeof before !== 'string') return [step];
@@ -66,8 +67,10 @@ export function balanceMix(percents: ReadonlyMap<string, number>, fixed?: string
 }
 
 export function readMix(mix: JsonObject): ReadonlyMap<string, number> {
-  const percent = (share: Json): number =>
-    typeof share === 'string' ? Number.parseFloat(share) || 0 : 100 * Number(share);
+  const percent = (share: Json): number => {
+    const fraction = typeof share === 'string' ? readSettingNumber({ type: 'number', unit: 'share' }, share) : share;
+    return Number((100 * Number(fraction)).toPrecision(12));
+  };
   return new Map(Object.entries(mix).map(([end, share]) => [end, percent(share)]));
 }
 

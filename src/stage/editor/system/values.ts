@@ -1,8 +1,9 @@
 /** Converts the values of settings between form fields and the short form. */
 import type { Range, Shape } from '../../../../workers/core/model/setting.ts';
-import { quantityOf, readQuantity, writeQuantity } from '../../../../workers/core/model/units.ts';
+import { quantityOf, readSettingNumber, writeQuantity } from '../../../../workers/core/model/units.ts';
 import { isObject, objectIn, type Json } from '../../../../workers/core/util/json.ts';
 import { listOf } from './document.ts';
+import { readQuantity, splitUnit, readBareNumber } from '../../../../workers/core/model/quantity.ts';
 
 export const isRange = (shape: Shape): shape is Range => !['object', 'variant', 'json'].includes(shape.type);
 
@@ -51,10 +52,12 @@ export function typedValue(range: Range, key: string, typed: string, shown: stri
   if (range.type === 'text' || range.type === 'node') return [typed, typed];
   if (range.type === 'boolean') return [typed === 'true', typed === 'true'];
   const quantity = quantityOf(range, key);
-  const isBare = /^-?(\d+\.?\d*|\.\d+)$/.test(typed);
+  const [digits, typedUnit] = splitUnit(typed);
   const usual = quantity === 'duration' ? 'ms' : quantity === 'share' ? '%' : '';
-  const unit = /^0s?$/.test(shown) || shown === '' ? usual : (/[^\d.]*$/.exec(shown)?.[0] ?? '');
-  if (isBare && (quantity === null || unit === '')) return [Number(typed) + 0, Number(typed) + 0];
-  const written = (isBare ? typed + unit : typed).replaceAll(' ', '');
-  return [written, (quantity && readQuantity(written, quantity)) ?? typed];
+  const shownUnit = /^0s?$/.test(shown) || shown === '' ? usual : (/[^\d.]*$/.exec(shown)?.[0] ?? '');
+  const unit = typedUnit || (quantity === null ? '' : shownUnit);
+  const value = readSettingNumber({ ...range, name: key }, `${digits} ${unit}`);
+  if (value === null) return [typed, typed];
+  // In the text, a comma would end the value between braces.
+  return [unit === '' ? value : `${readBareNumber(digits, true)}${unit}`, value];
 }

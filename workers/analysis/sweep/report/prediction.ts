@@ -3,6 +3,7 @@ import { predict } from '../../../core/model/prediction.ts';
 import { listEndpoints, listPoolSizes, splitSettingName } from '../../../core/model/recorded.ts';
 import { parseDuration, SECOND } from '../../../core/model/time.ts';
 import { objectIn, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { readQuantity } from '../../../core/model/quantity.ts';
 
 /** Replaces the recording's length, and gives caches and brokers time to settle. */
 const LENGTH = 20 * SECOND;
@@ -44,7 +45,7 @@ export function findSlowestP99(document: JsonObject): number {
 
 /** Requests a second, of clients with a steady rate or a short list of requests; otherwise NaN. */
 function readRate({ rate, trace }: JsonObject): number {
-  if (typeof trace !== 'string') return typeof rate === 'string' && rate.endsWith('/s') ? Number.parseFloat(rate) : NaN;
+  if (typeof trace !== 'string') return typeof rate === 'string' ? (readQuantity(rate, 'rate') ?? NaN) : NaN;
   const requests = trace.split(';');
   const length = parseDuration(requests.at(-1)!.trim().split(' ')[0]!);
   return length ? Number((((requests.length - 1) * SECOND) / length).toPrecision(3)) : 1;

@@ -1,6 +1,6 @@
 /** The settings of a part that may be more than a number: a time of work, a rate, and the count of instances. */
 import { isTraced } from '../../../core/model/trace.ts';
-import { readQuantity } from '../../../core/model/units.ts';
+import { readQuantity } from '../../../core/model/quantity.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { defaultsOf, type Range } from '../../../core/model/setting.ts';
 import { meanOfPercentiles, type Percentile } from '../../../protocols/shared/measured-times.ts';

@@ -11,13 +11,14 @@ import {
   type Settings,
   type Shape,
 } from '../../../core/model/setting.ts';
-import { quantityOf, readQuantity, writeQuantity } from '../../../core/model/units.ts';
+import { isNumeric, quantityOf, readSettingNumber, writeQuantity } from '../../../core/model/units.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { ShortError } from '../../text/short-error.ts';
 import { shown } from '../../text/input-error.ts';
 import { refusal } from '../parameter.ts';
 import type { Names } from './nodes.ts';
 import { isList, itemsOf, mapValues, type Path, type Reader } from './reader.ts';
+import { hasAmbiguousComma, readBareNumber } from '../../../core/model/quantity.ts';
 
 /** The key that decides which units a value takes: for an item of a list, the list's. */
 const keyOf = (path: Path): string => path.findLast((step) => typeof step === 'string') ?? '';
@@ -32,14 +33,16 @@ function plainOne(range: Range, value: Json, path: Path, name: string): Json {
   }
   if (value === 'unlimited' && mayBeUnlimited(range, keyOf(path))) return range.maximum!;
   const quantity = quantityOf(range, keyOf(path));
+  const bare = typeof value === 'string' ? readBareNumber(value) : value;
   // In the full form a bare number is nanoseconds, which nobody means by `work: 10`.
-  if (quantity === 'duration' && typeof value === 'number' && value > 0) {
-    throw new ShortError('short.no-unit', { path: name, found: value });
+  if (quantity === 'duration' && typeof bare === 'number' && bare > 0) {
+    throw new ShortError('short.no-unit', { path: name, found: bare });
   }
-  if (quantity === null || typeof value !== 'string') return value;
-  const number = readQuantity(value, quantity);
-  if (number === null) throw new ShortError(`short.${quantity}`, { path: name, found: shown(value) });
-  return number;
+  if (!isNumeric(range) || typeof value !== 'string') return value;
+  const number = readSettingNumber({ ...range, name: keyOf(path) }, value);
+  // The validation that follows says what is wrong with the others.
+  if (number !== null || quantity === null || hasAmbiguousComma(value)) return number ?? value;
+  throw new ShortError(`short.${quantity}`, { path: name, found: shown(value) });
 }
 
 function fieldsOf(shape: Shape, value: JsonObject): Fields {
