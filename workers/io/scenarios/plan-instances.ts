@@ -9,6 +9,7 @@ import { joinsLive } from './instances.ts';
 import { numberOf, renumber, renumberDocument } from './renumber.ts';
 import { expandShort, shortFormOf } from './short/describe.ts';
 import { partOfInstance } from './short/part-nodes.ts';
+import { withServerLists } from '../../core/contract/server-lists.ts';
 
 /**
  * Whether an action's instances can join or leave during the run, without a restart.
@@ -29,7 +30,8 @@ export function changesLive(action: Intervention, meansDesign: boolean, own: Set
  * @throws InputError if the new design has errors
  */
 export function planDesign(action: Intervention, { scenario, interventions, registry }: Setup): Plan {
-  let form = shortFormOf(scenario, registry);
+  const original = shortFormOf(scenario, registry);
+  let form = original;
   const removed: ShortForm['instances'][number][] = [];
   for (const { member, copy } of memberChangesIn(action)) {
     const instance = form.instances.find(({ id }) => id === member) ?? {
@@ -41,13 +43,15 @@ export function planDesign(action: Intervention, { scenario, interventions, regi
     if (!copy && !numberOf(instance)) return { says: { key: 'members.last', args: { name: member } } };
     // All shards of a database lose the same replica at once.
     if (removed.some((other) => other.part === name && numberOf(other) === numberOf(instance))) continue;
-    const document = withInstance(form, name, copy ? 1 : -1);
-    if (!document) return { says: { key: copy ? 'members.no-copy' : 'members.last', args: { name } } };
-    form = { ...form, document };
+    const changed = withInstance(form, name, copy ? 1 : -1);
+    if (!changed) return { says: { key: copy ? 'members.no-copy' : 'members.last', args: { name } } };
+    form = { ...form, document: changed };
     if (!copy) removed.push(instance);
   }
   const renumbered = removed.length > 0 && renumber(form, removed, scenario.topology.links);
-  const source = { document: renumbered ? renumberDocument(form, renumbered) : form.document, text: form.text };
+  const counted = renumbered ? renumberDocument(form, renumbered) : form.document;
+  const document = withServerLists(original.document, counted, { removed: removed.map(({ id }) => id) });
+  const source = { document, text: form.text };
   expandShort(source.document, registry);
   const drawing = { kind: 'source', source, rerun: true } as const;
   if (!renumbered) return { edit: { kind: 'draw', do: drawing } };

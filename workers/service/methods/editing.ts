@@ -6,6 +6,7 @@ import { checkMemory } from '../../io/scenarios/size.ts';
 import { Urgency } from '../jobs.ts';
 import { isOfRealProcesses, protocolsOf } from '../../core/kernel/protocols.ts';
 import type { Setup } from '../../core/kernel/world.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { resultOf, type Service } from './service.ts';
@@ -15,6 +16,13 @@ const loadDrawn = () => import('../../io/scenarios/drawn.ts');
 const loadActions = () => import('../actions.ts');
 const loadRerun = () => import('../../io/scenarios/rerun.ts');
 
+/** Refuses an edit after which the scenario's text would have to be written anew, without its comments. */
+async function checkText(before: Scenario, { source }: Scenario): Promise<void> {
+  if (source?.text === undefined) return;
+  const { keepsText } = await import('../../io/scenarios/short/describe.ts');
+  if (!keepsText(source) && before.source && keepsText(before.source)) throw new InputError('short.not-in-place');
+}
+
 /** An intervention from the page is validated like one in a file. */
 async function checkEdit(edit: BranchEdit, setup: Setup, registry: Registry): Promise<void> {
   const { scenario, interventions } = setup;
@@ -23,6 +31,7 @@ async function checkEdit(edit: BranchEdit, setup: Setup, registry: Registry): Pr
   if (edit.kind === 'draw') {
     const after = (await loadDrawn()).drawn(scenario, edit.do, registry);
     checkMemory(after, registry, after.horizon);
+    await checkText(scenario, after);
   } else if (edit.kind !== 'remove') {
     checkIntervention(edit.do, namesOf(scenario, interventions, registry), 'do');
   }

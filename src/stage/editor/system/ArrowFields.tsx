@@ -4,7 +4,7 @@ import { translateOr, useText } from '../../../base/i18n/text.ts';
 import { IconButton } from '../../../base/ui/IconButton.tsx';
 import { Section } from '../../../base/ui/Section.tsx';
 import { TypedField } from '../../../base/ui/TypedField.tsx';
-import { freeName, listPossibleEnds, namesOf, partOfEnd, partsOf, topicOfEnd, withEnds } from './document.ts';
+import { freeName, listPossibleEnds, namesOf, partOfEnd, partsOf, topicOfEnd, withEnd, withEnds } from './document.ts';
 import type { Editing } from './editing.ts';
 
 type Props = { readonly editing: Editing; readonly form: ShortForm; readonly part: string; readonly kind: string };
@@ -17,15 +17,15 @@ export function ArrowFields({ editing, form: { document, kinds }, part, kind }: 
   const ends = namesOf(partsOf(document).get(part)?.[kind]);
   const possible = listPossibleEnds(document, part, kind, kinds);
   const offered = possible.filter((end) => hasTopics || !ends.includes(end));
-  const change = (edit: (before: readonly string[]) => readonly string[]): void =>
-    editing.change((before) => withEnds(before, { part, kind }, edit));
+  const replace = (replaced: number, by?: string): void =>
+    editing.change((before) => withEnds(before, { part, kind }, (end, at) => (at === replaced ? by : end)));
   const append = (name: string): void =>
-    change((before) => [
-      ...before,
-      hasTopics && before.map(partOfEnd).includes(name)
-        ? freeName(`${name}/topic`, (end) => before.includes(end))
-        : name,
-    ]);
+    editing.change((before) => {
+      const taken = namesOf(partsOf(before).get(part)?.[kind]);
+      const needsTopic = hasTopics && taken.map(partOfEnd).includes(name);
+      const end = needsTopic ? freeName(`${name}/topic`, (each) => taken.includes(each)) : name;
+      return withEnd(before, { part, kind, end });
+    });
   if (ends.length + offered.length === 0) return null;
   return (
     <Section title={title}>
@@ -38,13 +38,13 @@ export function ArrowFields({ editing, form: { document, kinds }, part, kind }: 
               name={text('system.topic', { arrow: title, number: at + 1 })}
               shown={topicOfEnd(end) || partOfEnd(end)}
               read={(typed) => ({ value: typed.trim() })}
-              change={(topic) => change((before) => before.with(at, partOfEnd(end) + (topic && `/${topic}`)))}
+              change={(topic) => replace(at, partOfEnd(end) + (topic && `/${topic}`))}
             />
           ) : null}
           <IconButton
             icon="close"
             name={text('system.remove-arrow', { arrow: title, name: end })}
-            onClick={() => change((before) => before.toSpliced(at, 1))}
+            onClick={() => replace(at)}
           />
         </div>
       ))}

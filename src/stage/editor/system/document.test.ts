@@ -9,7 +9,7 @@ import {
   renamed,
   withCopies,
   without,
-  withoutStaleAccepted,
+  completeEdit,
   withRegion,
   type Kinds,
 } from './document.ts';
@@ -123,7 +123,7 @@ test('renaming and removing a part reach into steps, fallbacks and mixes', () =>
 
 test('accepted risks follow a new name, and go with their part or arrow', () => {
   const before = { ...shop, accept: ['api', 'web-api', 'web-api-2', 'us'] };
-  const acceptedIn = (after: JsonObject) => withoutStaleAccepted(before, after, known)['accept'];
+  const acceptedIn = (after: JsonObject) => completeEdit(before, after, known)['accept'];
   expect(acceptedIn(renamed(before, 'api', 'shop', known))).toEqual(['shop', 'web-shop', 'web-api-2', 'us']);
   expect(acceptedIn(without(before, ['api', 'us'], known))).toEqual(['web-api-2']);
   expect(acceptedIn(withValue(before, ['parts', 'web', 'calls'], 'api'))).toEqual(['api', 'web-api', 'us']);

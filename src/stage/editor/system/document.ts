@@ -4,7 +4,8 @@ import type { KindOfPart, PartsByNode } from '../../../../workers/service/contra
 import { canonicalText, isSameJson } from '../../../../workers/core/util/canonical.ts';
 import { isObject, objectIn, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { lookUp } from '../../../../workers/core/util/names.ts';
-import { changeEndsInSteps, hasEndsInSteps, listEndsInSteps, withEndpoints } from './steps.ts';
+import { changeEndsInSteps, hasEndsInSteps, listEndsInSteps, withEndpoints, type ChangeEnd } from './steps.ts';
+import { SERVER_LISTS, withServerLists } from '../../../../workers/core/contract/server-lists.ts';
 
 export type Kinds = readonly KindOfPart[];
 
@@ -68,15 +69,56 @@ export function arrowsOf(document: JsonObject, kinds: Kinds): readonly Arrow[] {
   );
 }
 
-/** Changes the ends of a part's arrows of one kind. */
-export function withEnds(document: JsonObject, { part, kind }: Omit<Arrow, 'end'>, change: ChangeNames): JsonObject {
-  const given = partsOf(document).get(part) ?? {};
-  const ends = listEnds(given, kind);
-  if (isSameJson(change(ends), ends)) return document;
-  if (!hasEndsInSteps(given, kind)) return withSetting(document, part, kind, toShortList(change(ends), given[kind]));
-  const changed = changeEndsInSteps(given, kind, (end) => change([end])[0], change(ends).slice(ends.length));
-  return withValue(document, ['parts', part], changed);
+/** An arrow in a part's list, with the entry of `callShares` that belongs to it. */
+type Listed = { readonly end: string; readonly share?: Json | undefined };
+
+function listWithShares(part: JsonObject, kind: string): readonly Listed[] {
+  const shares = kind === 'calls' ? listOf(part['callShares']) : [];
+  return listEnds(part, kind).map((end, at) => ({ end, share: shares[at] }));
 }
+
+/** Changes the ends of a part's arrows of one kind, and adds some. Each call keeps its share. */
+export function withEnds(
+  document: JsonObject,
+  { part, kind }: Omit<Arrow, 'end'>,
+  change: (end: string, at?: number) => string | undefined,
+  added: readonly Listed[] = [],
+): JsonObject {
+  const given = partsOf(document).get(part) ?? {};
+  const before = listWithShares(given, kind);
+  if (added.length === 0 && before.every(({ end }, at) => change(end, at) === end)) return document;
+  if (hasEndsInSteps(given, kind)) {
+    return withValue(
+      document,
+      ['parts', part],
+      changeEndsInSteps(
+        given,
+        kind,
+        change,
+        added.map(({ end }) => end),
+      ),
+    );
+  }
+  const kept = before.flatMap(({ end, share }, at) => namesOf(change(end, at)).map((now) => ({ end: now, share })));
+  const after = [...kept, ...added];
+  const changed = withSetting(
+    document,
+    part,
+    kind,
+    toShortList(
+      after.map(({ end }) => end),
+      given[kind],
+    ),
+  );
+  if (kind !== 'calls') return changed;
+  // A call without a share is always made.
+  const shares = after.some(({ share }) => share !== undefined) ? after.map(({ share }) => share ?? 1) : [];
+  const isAsBefore = kept.length === before.length && added.length === 0;
+  return isAsBefore ? changed : withSetting(changed, part, 'callShares', toShortList(shares, given['callShares']));
+}
+
+export const withEnd = (document: JsonObject, arrow: Arrow, share?: Json): JsonObject =>
+  withEnds(document, arrow, (end) => end, [{ end: arrow.end, share }]);
 
 /** The names of a part's endpoints; of a balancer, those of the first part behind it. */
 export function listEndpointNames(document: JsonObject, name: string, kinds: Kinds): readonly string[] {
@@ -117,7 +159,7 @@ export function replaceEndpoints(
       const renamedTo = own.find((each) => topicOfEnd(end) === from && topicOfEnd(each) === to);
       return own.includes(end) ? end : (renamedTo ?? own[0] ?? end);
     };
-    return withEnds(changed, { part, kind: 'calls' }, (ends) => ends.map(follow));
+    return withEnds(changed, { part, kind: 'calls' }, follow);
   }, after);
 }
 
@@ -136,7 +178,8 @@ export function connected(document: JsonObject, from: string, to: string, kinds:
   const arrow = arrowBetween(document, from, to, kinds);
   if (!arrow) return document;
   const end = listPossibleEnds(document, arrow.part, arrow.kind, kinds).find((each) => partOfEnd(each) === arrow.end)!;
-  return withEnds(document, arrow, (ends) => (ends.map(partOfEnd).includes(arrow.end) ? ends : [...ends, end]));
+  const ends = listEnds(partsOf(document).get(arrow.part) ?? {}, arrow.kind);
+  return ends.map(partOfEnd).includes(arrow.end) ? document : withEnd(document, { ...arrow, end });
 }
 
 function findBalancer(document: JsonObject, name: string, kinds: Kinds): string | undefined {
@@ -151,7 +194,8 @@ function joinEntry(document: JsonObject, name: string, kinds: Kinds): JsonObject
   const kind = kindOf(document, name, kinds);
   const keys = Object.keys(kind?.arrows ?? {});
   const first = [...parts.values()].find((part) => part['is'] === kind?.name && keys.some((key) => key in part));
-  if (first) return keys.reduce((changed, key) => withSetting(changed, name, key, first[key]), document);
+  if (first)
+    return [...keys, 'callShares'].reduce((changed, key) => withSetting(changed, name, key, first[key]), document);
   const reached = arrowsOf(document, kinds).map((arrow) =>
     arrow.kind === 'consumes' ? arrow.part : partOfEnd(arrow.end),
   );
@@ -237,7 +281,7 @@ export function filterAccepted(
 }
 
 /** Drops from `accept` the parts, regions and arrows that an edit has removed, unless it has changed `accept` itself. */
-export function withoutStaleAccepted(before: JsonObject, after: JsonObject, { kinds, parts }: Known): JsonObject {
+function withoutStaleAccepted(before: JsonObject, after: JsonObject, { kinds, parts }: Known): JsonObject {
   if (before['accept'] !== after['accept']) return after;
   const hasAll = (document: JsonObject, owners: readonly string[]) => owners.every((name) => isTaken(document, name));
   const hasArrow = (document: JsonObject, owners: readonly string[]) =>
@@ -245,6 +289,11 @@ export function withoutStaleAccepted(before: JsonObject, after: JsonObject, { ki
   const isLeft = (owners: readonly string[]) =>
     [hasAll, hasArrow].every((has) => has(after, owners) || !has(before, owners));
   return withValue(after, ['accept'], filterAccepted(before, parts, isLeft));
+}
+
+/** Completes an edit: the lists that speak of what it has added or removed follow. */
+export function completeEdit(before: JsonObject, after: JsonObject, known: Known): JsonObject {
+  return withServerLists(before, withoutStaleAccepted(before, after, known));
 }
 
 function declareRegion(document: JsonObject, region: string): JsonObject {
@@ -276,11 +325,11 @@ export function withLinkValue(document: JsonObject, path: readonly string[], val
 }
 
 /** Changes the names in all arrows, in the parts' regions, and among the regions' members. */
-function withReferences(document: JsonObject, kinds: Kinds, change: ChangeNames): JsonObject {
+function withReferences(document: JsonObject, kinds: Kinds, change: ChangeEnd): JsonObject {
   const regions = [...partsOf(document).keys()].map((part) => ({ part, kind: 'region' }));
   const references = [...arrowsOf(document, kinds), ...regions];
   const referred = references.reduce((changed, arrow) => withEnds(changed, arrow, change), document);
-  return withMembers(referred, change);
+  return withMembers(referred, (members) => members.flatMap((member) => change(member) ?? []));
 }
 
 /** Removes parts and regions, with the arrows to them. */
@@ -291,7 +340,7 @@ export function without(document: JsonObject, names: readonly string[], { kinds,
     .flatMap((key) => names.map((name) => [key, name]))
     .reduce(
       (changed, path) => withValue(changed, path),
-      withReferences(document, kinds, (all) => all.filter(isLeft)),
+      withReferences(document, kinds, (name) => (isLeft(name) ? name : undefined)),
     );
 }
 
@@ -312,14 +361,14 @@ export function renamed(document: JsonObject, from: string, to: string, { kinds,
       Object.entries(value).map(([key, inner]) => [key, key === 'set' ? inner : renameInValues(inner)]),
     );
   };
-  const entries = Object.entries(withReferences(document, kinds, (all) => all.map(rename))).map(([key, value]) => {
+  const entries = Object.entries(withReferences(document, kinds, rename)).map(([key, value]) => {
     if (['events', 'workload', 'links', 'opening'].includes(key)) return [key, renameInValues(value)];
     if (key === 'accept') return [key, toShortList(listOf(value).map(renameInAccepted), value) ?? value];
     if (key === 'expect') return [key, toShortList(namesOf(value).map(renameInExpectation), value) ?? value];
     if (!['parts', 'regions', 'positions'].includes(key) || !isObject(value)) return [key, value];
     return [key, Object.fromEntries(Object.entries(value).map(([name, inner]) => [renameInKey(name), inner]))];
   });
-  return Object.fromEntries(entries);
+  return withServerLists(document, Object.fromEntries(entries), { newName: (name) => (name === from ? to : name) });
 }
 
 /** A free name for the copy of each part or region: `api2` for `api`, and then `api3` for either. */
@@ -335,14 +384,16 @@ export function nameCopies(document: JsonObject, names: readonly string[]): Read
 
 /** Restores the arrows to parts that were cut. Calls that are unchanged since get back their order, steps and shares. */
 function withArrowsTo(document: JsonObject, source: JsonObject, names: readonly string[], known: Known): JsonObject {
-  const [original, afterCut, present] = [partsOf(source), partsOf(without(source, names, known)), partsOf(document)];
+  const [original, present] = [partsOf(source), partsOf(document)];
+  const afterCut = partsOf(completeEdit(source, without(source, names, known), known));
   const isCut = ({ part, end }: Arrow): boolean => present.has(part) && names.includes(partOfEnd(end));
   const arrows = arrowsOf(source, known.kinds).filter(isCut);
   return arrows.reduce((changed, { part, kind, end }) => {
-    const keys = [kind, 'steps', 'endpoints'];
+    const keys = [kind, 'steps', 'endpoints', ...(kind === 'calls' ? ['callShares', ...SERVER_LISTS] : [])];
+    const { share } = listWithShares(original.get(part)!, kind).find((each) => each.end === end) ?? {};
     return keys.every((key) => isSameJson(present.get(part)?.[key], afterCut.get(part)?.[key]))
       ? keys.reduce((each, key) => withSetting(each, part, key, original.get(part)?.[key]), changed)
-      : withEnds(changed, { part, kind }, (ends) => [...ends, end]);
+      : withEnd(changed, { part, kind, end }, share);
   }, document);
 }
 
@@ -380,11 +431,11 @@ export function withCopies(
   };
   const cut = [...copies.keys()].filter((name) => copies.get(name) === name);
   const restored = withMentions(withArrowsTo(document, source, cut, known), source, cut, known);
-  return [...copies].reduce((before, [name, copy]) => {
+  const pasted = [...copies].reduce((before, [name, copy]) => {
     const part = objectIn(source['parts'])[name];
     if (!part) return withRegion(before, copy);
     const linked = Object.keys(kindOf(source, name, known.kinds)?.arrows ?? {}).reduce(
-      (changed, kind) => withEnds(changed, { part: copy, kind }, (ends) => ends.flatMap(follow)),
+      (changed, kind) => withEnds(changed, { part: copy, kind }, (end) => follow(end)[0]),
       withValue(before, ['parts', copy], part),
     );
     const [regions, balancer] = [regionsOfPart(source, name), findBalancer(source, name, known.kinds)];
@@ -393,9 +444,14 @@ export function withCopies(
     const placed = isSameJson(regionsOfPart(linked, copy), wanted) ? linked : inRegions(linked, copy, wanted, known);
     return balancer === undefined || copies.has(balancer) ? placed : connected(placed, balancer, copy, known.kinds);
   }, restored);
+  // Only the copy of a balancer has other servers than its original.
+  const copied = partsOf(withServerLists(source, pasted, { newName: (name) => copies.get(name) ?? name }));
+  return [...copies.values()]
+    .flatMap((copy) => SERVER_LISTS.map((key) => [copy, key] as const))
+    .reduce((changed, [copy, key]) => withSetting(changed, copy, key, copied.get(copy)?.[key]), pasted);
 }
 
 export function disconnected(document: JsonObject, { from, to, kind }: Call): JsonObject {
   const [part, other] = kind === 'consumes' ? [to, from] : [from, to];
-  return withEnds(document, { part, kind }, (ends) => ends.filter((end) => partOfEnd(end) !== other));
+  return withEnds(document, { part, kind }, (end) => (partOfEnd(end) === other ? undefined : end));
 }

@@ -5,7 +5,7 @@ import { registry } from '../../../../workers/protocols/registry.ts';
 import { drawn } from '../../../../workers/io/scenarios/drawn.ts';
 import { shortFormOf } from '../../../../workers/io/scenarios/short/describe.ts';
 import { readShort, restoreCut, writeShort } from '../../../../workers/io/scenarios/short/yaml.ts';
-import { inRegions, nameCopies, renamed, withCopies, without, withoutStaleAccepted } from './document.ts';
+import { inRegions, nameCopies, renamed, withCopies, without, completeEdit } from './document.ts';
 
 const text = `# Shop
 parts:
@@ -33,7 +33,7 @@ const { document } = form;
 const parts = ['users', 'api', 'db', 'ads', 'mail'];
 
 function cutAndPaste(part: string, typeBetween = (cut: string) => cut): string {
-  const rest: JsonObject = withoutStaleAccepted(document, without(document, [part], form), form);
+  const rest: JsonObject = completeEdit(document, without(document, [part], form), form);
   const pasted = withCopies(rest, document, nameCopies(rest, [part]), form);
   return writeShort(restoreCut({ document: pasted, text: typeBetween(writeShort({ document: rest, text })) }, text));
 }

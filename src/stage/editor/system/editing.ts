@@ -1,6 +1,6 @@
 /** A run's scenario in the short form, which the sheet, the inspector, the text and the code all show and change. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { PlacedProblem, Problem, Served, ShortForm } from '../../../../workers/service/contract.ts';
+import type { BranchId, PlacedProblem, Problem, Served, ShortForm } from '../../../../workers/service/contract.ts';
 import { algorithmCode, type Source } from '../../../../workers/core/model/scenario.ts';
 import type { JsonObject } from '../../../../workers/core/util/json.ts';
 import type { Point } from '../../../../workers/analysis/diagram/boxes.ts';
@@ -14,7 +14,7 @@ import { agreeTo } from '../../../run/code/consent.ts';
 import { currentDraft, draftBranch, withDraft } from '../../../run/state/drafts.ts';
 import { isPlayingLesson } from '../../../run/state/lesson.ts';
 import type { Session, SessionState } from '../../../run/state/types.ts';
-import { partsOf, regionsOf, renamed, withoutStaleAccepted } from './document.ts';
+import { partsOf, regionsOf, renamed, completeEdit } from './document.ts';
 import type { Marks } from './marks.ts';
 
 /** Debounce time for typed text (ms). */
@@ -44,6 +44,8 @@ export type EditingState = {
 /** What the user had selected when asking for an edit, or what the edits since have selected in its place. */
 type EditSelection = { names: readonly string[] };
 
+type Layout = Pick<SessionState, 'partPositions'>;
+
 export class Editing {
   readonly store: StoreApi<EditingState> = createStore<EditingState>(() => ({
     form: null,
@@ -64,6 +66,10 @@ export class Editing {
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Whether the next change of scenario leaves the editor's text unchanged. */
   #keepsText = false;
+  /** The cards' positions in each version of the design that was left, for Undo and Redo. */
+  readonly #layouts = new Map<BranchId, Layout>();
+  /** The positions before the edit that is under way pinned the cards. */
+  #unpinned: Layout | undefined;
 
   constructor(session: Session) {
     this.session = session;
@@ -89,6 +95,7 @@ export class Editing {
 
   /** Keeps the cards where they are, and gives positions to some that are about to be added. */
   pinCards(added: PartPositions): void {
+    this.#unpinned ??= { partPositions: this.session.store.getState().partPositions };
     const present = Object.fromEntries(this.store.getState().cards.map(({ id, x, y }) => [id, [x, y] as const]));
     this.session.store.setState(({ partPositions }) => ({ partPositions: { ...partPositions, ...present, ...added } }));
   }
@@ -114,7 +121,7 @@ export class Editing {
       if (!document || document === form.document) return;
       const positions = 'positions' in document && { positions: readPartPositions(document) };
       const source = {
-        document: { ...withoutStaleAccepted(form.document, document, form), ...positions },
+        document: { ...completeEdit(form.document, document, form), ...positions },
         text: form.text,
       };
       await this.#apply(beforeCut ? await this.session.simulator.restoreCut(source, beforeCut) : source);
@@ -228,9 +235,10 @@ export class Editing {
     const isAtEnd = time >= info.scenario.horizon;
     this.#keepsText = keepsText;
     this.#keepLayout(source.document);
-    await this.session
-      .edit({ kind: 'draw', do: { kind: 'source', source, ...(rerun && { rerun }) } })
-      .finally(() => (this.#keepsText = false));
+    await this.session.edit({ kind: 'draw', do: { kind: 'source', source, ...(rerun && { rerun }) } }).finally(() => {
+      this.#keepsText = false;
+      this.#unpinned = undefined;
+    });
     await this.#refresh();
     const plays = !store.getState().staysPaused && (playing || (!startsPaused && (isAtRest || isAtEnd)));
     // The next edit finds the run at its start, like one that has never played.
@@ -266,6 +274,7 @@ export class Editing {
 
   /** A draft stays with the scenario that it was typed over, where Undo finds it, unless `#keepsText` is set. */
   #scenarioChanged(now: SessionState, before: SessionState): void {
+    this.#restoreLayout(now, before);
     const left = currentDraft(before);
     if (this.#keepsText) {
       if (left) this.session.store.setState({ drafts: withDraft({ ...now, drafts: withDraft(before, null) }, left) });
@@ -277,6 +286,14 @@ export class Editing {
     const isSetAside = left && now.branches !== before.branches && draftBranch(now) !== left.branch;
     if (!isSetAside || isPlayingLesson(now)) return;
     this.session.store.setState({ problem: { key: 'app.draft-aside', args: {} } });
+  }
+
+  #restoreLayout(now: SessionState, before: SessionState): void {
+    if (now.previewedFailure || before.previewedFailure) return;
+    this.#layouts.set(draftBranch(before), this.#unpinned ?? { partPositions: before.partPositions });
+    const layout = this.#unpinned ? undefined : this.#layouts.get(draftBranch(now));
+    this.#unpinned = undefined;
+    if (layout) this.session.store.setState(layout);
   }
 
   #showDraft(): void {

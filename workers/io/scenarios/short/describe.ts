@@ -10,7 +10,7 @@ import { shortened } from './shorten.ts';
 import { partRanges, readShort, writeShort } from './yaml.ts';
 
 export { expandShort } from './expand.ts';
-export { loadShort, restoreCut } from './yaml.ts';
+export { keepsText, loadShort, restoreCut } from './yaml.ts';
 
 /** As JSON, which leaves out the functions of a declaration. */
 const kinds: readonly KindOfPart[] = JSON.parse(

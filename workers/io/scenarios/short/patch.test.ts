@@ -117,6 +117,10 @@ test.each([
   ['the order of a list', 'a:\n# x\n- x # 1\n- y # 2\n', 'a:\n- y # 2\n# x\n- x # 1\n'],
   ['a block of text', 'a: |\n    x\n    y\n\nb:  1\n', 'a: |\n    x\n    z\n\nb:  1\n'],
   ['the key after a block of text', 'a: >\n  x\n  y\n# end\n', 'a: >\n  x\n  y\nb: 1\n# end\n'],
+  ['the key after a block that keeps its empty lines', 'a: |+ # a\n  x\n\n', 'a: |+ # a\n  x\n\nb: 1\n'],
+  ['the key before such a block', 'b: 1 # b\na: >+\n  x\n\n', 'b: 2 # b\na: >+\n  x\n\n'],
+  ['the key after such a block without a newline', '# a\na: |+\n  x', '# a\na: |+\n  x\nb: 1'],
+  ['such a block', '# a\na: |+\n  x\n\nb: 1\n', '# a\na: |+\n  y\n\nb: 1\n'],
   ['mixed line endings', 'a: 1\r\nb: 2\nc: 3', 'a: 1\r\nb: 5\nc: 3\r\nd: 4'],
   ['JSON', '{\n\t"a":  1.0\n}', '{\n\t"a":  1.0,\n\t"b": [\n\t\t"x"\n\t]\n}'],
 ])('an edit of %s changes no more than it must', (_what, text, edited) => {

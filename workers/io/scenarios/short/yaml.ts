@@ -265,6 +265,11 @@ function patched(written: string, after: Json): string | null {
   }
 }
 
+/** Whether a source is written without losing the comments and the layout of its text. */
+export function keepsText({ document, text }: Source): boolean {
+  return text === undefined || patched(text, document) !== null;
+}
+
 /** The text of a source: its original text, patched with the changes since. */
 export function writeShort({ document, text }: Source): string {
   return (text === undefined ? null : patched(text, document)) ?? writeYaml(document);
