@@ -28,6 +28,8 @@ test.each([
 
 test('a file with an ambiguous comma is refused with that reason', () => {
   expect(() => fileWith('latency: 1,500 ms')).toThrow('can be read in two ways');
+  const list = 'parts:\n  a:\n    is: service\n    calls: [b, c]\n    callShares: 1,0\n  b: service\n  c: service';
+  expect(() => readShort(list, registry)).toThrow('can be read in two ways');
 });
 
 test('a field does not take a bare number for nanoseconds', () => {

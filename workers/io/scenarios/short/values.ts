@@ -14,7 +14,7 @@ import {
 import { isNumeric, quantityOf, readSettingNumber, writeQuantity } from '../../../core/model/units.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { ShortError } from '../../text/short-error.ts';
-import { shown } from '../../text/input-error.ts';
+import { shown, InputError } from '../../text/input-error.ts';
 import { refusal } from '../parameter.ts';
 import type { Names } from './nodes.ts';
 import { isList, itemsOf, mapValues, type Path, type Reader } from './reader.ts';
@@ -39,6 +39,10 @@ function plainOne(range: Range, value: Json, path: Path, name: string): Json {
     throw new ShortError('short.no-unit', { path: name, found: bare });
   }
   if (!isNumeric(range) || typeof value !== 'string') return value;
+  // Without brackets, `3,1` may be one number or two.
+  if (range.list && typeof path.at(-1) === 'string' && /\d[,，]\d/.test(value)) {
+    throw new InputError('settings.comma', { name, found: shown(value) });
+  }
   const number = readSettingNumber({ ...range, name: keyOf(path) }, value);
   // The validation that follows says what is wrong with the others.
   if (number !== null || quantity === null || hasAmbiguousComma(value)) return number ?? value;
