@@ -9,7 +9,7 @@ import { joinsLive } from './instances.ts';
 import { numberOf, renumber, renumberDocument } from './renumber.ts';
 import { expandShort, shortFormOf } from './short/describe.ts';
 import { partOfInstance } from './short/part-nodes.ts';
-import { withServerLists } from '../../core/contract/server-lists.ts';
+import { withServerLists } from '../../core/model/server-lists.ts';
 
 /**
  * Whether an action's instances can join or leave during the run, without a restart.

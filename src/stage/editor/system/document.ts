@@ -5,7 +5,7 @@ import { canonicalText, isSameJson } from '../../../../workers/core/util/canonic
 import { isObject, objectIn, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { lookUp } from '../../../../workers/core/util/names.ts';
 import { changeEndsInSteps, hasEndsInSteps, listEndsInSteps, withEndpoints, type ChangeEnd } from './steps.ts';
-import { SERVER_LISTS, withServerLists } from '../../../../workers/core/contract/server-lists.ts';
+import { SERVER_LISTS, withServerLists } from '../../../../workers/core/model/server-lists.ts';
 
 export type Kinds = readonly KindOfPart[];
 

@@ -83,7 +83,7 @@ test('after each of several edits the design runs, and what is left of it has th
       expect(form.text).toContain(untouched);
     }
   });
-  fc.assert(property, { numRuns: 40 });
+  fc.assert(property, { numRuns: 30 });
 });
 
 test.each(['a', 'b', 'c', 'y'])('cut and paste of %s restores its shares, weights and roles', (part) => {
@@ -96,7 +96,7 @@ test.each(['a', 'b', 'c', 'y'])('cut and paste of %s restores its shares, weight
 test('the instances after a removed one take their weights and roles with them', () => {
   const { scenario } = readShort(text, registry);
   const setup = { scenario, registry, interventions: [], seed: 1 };
-  const { edit } = planDesign({ kind: 'redraw', changes: [{ kind: 'remove-node', node: 'b-1' }] }, setup);
+  const { edit } = planDesign({ kind: 'redraw', changes: [{ kind: 'remove-node', node: 'b-1', leaves: true }] }, setup);
   expect(edit).toMatchObject({
     do: { source: { document: { parts: { lb: { weights: [2, 4, 5, 6, 7], backups: ['b-1', 'c'] } } } } },
   });

@@ -1,5 +1,5 @@
 /** A balancer's settings that list its servers, by position or by name, follow the edits of those servers. */
-import { readCount } from '../model/quantity.ts';
+import { readCount } from './quantity.ts';
 import { isSameJson } from '../util/canonical.ts';
 import { isObject, objectIn, type Json, type JsonObject } from '../util/json.ts';
 
