@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright/test';
 import { openDesign } from './support/design.ts';
-import { button, pause, reload, settle, WORK } from './support/person.ts';
+import { button, pause, reload, settle, WORK, openFile, undoButton } from './support/person.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -48,4 +48,21 @@ test('a file keeps its other bytes through cut and paste, renaming, typing and a
   await reload(page);
   await button(page, 'Text').click();
   expect(await download(page)).toBe(renamed.replace('# Shop', 'title: Ours\r\n# Shop'));
+});
+
+test('after an edit and Undo, the download is the file as it was, under its name', async ({ page }) => {
+  await openFile(page, { name: 'Our shop.yml', mimeType: 'application/yaml', buffer: Buffer.from(design) });
+  await pause(page);
+  await page.locator('[data-part=ads]').click();
+  await page.keyboard.press('Delete');
+  await expect(page.locator('[data-part=ads]')).toBeHidden(WORK);
+  await undoButton(page).click();
+  await expect(page.locator('[data-part=ads]')).toBeVisible(WORK);
+  await settle(page);
+  await reload(page);
+  await button(page, 'Text').click();
+  const started = page.waitForEvent('download');
+  await button(page, 'Download').click();
+  const saved = await started;
+  expect([saved.suggestedFilename(), readFileSync(await saved.path(), 'utf8')]).toEqual(['Our shop.yml', design]);
 });

@@ -29,7 +29,7 @@ import { askForPersistence } from './run-changes.ts';
 import { withRecent } from './run-list.ts';
 import { TAB_KEY } from './tab-run.ts';
 import type { RecentRun, Version } from './types.ts';
-import type { KeptRun } from '../state/source.ts';
+import { fileNameOf, type KeptRun } from '../state/source.ts';
 
 /** The debounce delay for saving while the user drags or types (ms). */
 const DRAGGING = 300;
@@ -216,7 +216,18 @@ function runOf(first: OpenSession, second: OpenSession | undefined, hash: string
   reuseRecord(first, hash, recording, drafts);
   const own = recorded === undefined || recorded.own === true;
   const { id, at } = nameOf(first);
-  return { id, writer, at, hash, recording, drafts, own, viewed: !isWork(first, recording) };
+  const fileName = fileNameOf(first.source);
+  return {
+    id,
+    writer,
+    at,
+    hash,
+    recording,
+    drafts,
+    own,
+    viewed: !isWork(first, recording),
+    ...(fileName && { fileName }),
+  };
 }
 
 /**

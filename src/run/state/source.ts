@@ -19,6 +19,8 @@ export type KeptRun = {
   readonly at?: number;
   readonly hash: string;
   readonly recording: Recording;
+  /** The name of the file that was opened. */
+  readonly fileName?: string;
   /** The editor text that has not been applied yet. Each draft's `branch` is a branch number of `recording`. */
   readonly drafts?: readonly Draft[];
   /** The user created the run: it did not come from another person's recording. */
@@ -67,6 +69,11 @@ export type Source =
       readonly isResumed?: boolean;
       readonly instead?: Source;
     };
+
+export function fileNameOf(source: Source): string | undefined {
+  if (source.kind === 'file') return source.request.name;
+  return source.kind === 'recording' ? source.kept?.fileName : undefined;
+}
 
 export function openRun(simulator: Simulator, source: Source): Promise<Result<RunInfo>> {
   switch (source.kind) {

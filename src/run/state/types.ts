@@ -35,6 +35,7 @@ import type { DrawerPage } from '../../base/preferences/preferences.ts';
 import type { Draft } from './drafts.ts';
 import type { LessonState } from './lesson.ts';
 import type { Move } from './moves.ts';
+import type { Source } from './source.ts';
 
 /**
  * The position that the page shows: after `event` (−1: before the first), at `time`, which is before the next event's
@@ -327,6 +328,7 @@ export interface Player {
 
 /** One open run on the page, with its state and controls. Two sessions can be shown side by side. */
 export interface Session {
+  readonly source: Source;
   readonly simulator: Simulator;
   readonly store: StoreApi<SessionState>;
   readonly player: Player;

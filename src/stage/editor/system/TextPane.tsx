@@ -9,6 +9,7 @@ import { download } from '../../../base/ui/download.ts';
 import { Icon } from '../../../base/ui/icons.tsx';
 import type { Session } from '../../../run/state/types.ts';
 import { editingOf } from './editing.ts';
+import { fileNameOf } from '../../../run/state/source.ts';
 import './system.css';
 
 /** The editor of the scenario's short form. Text without errors replaces the run. */
@@ -33,7 +34,13 @@ export function TextPane({ session }: { readonly session: Session }): ReactNode 
     const { info, branch, partPositions } = session.store.getState();
     const arranged =
       partPositions && shown === form?.text && (await session.simulator.shortForm(info.run, branch, partPositions));
-    download(new Blob([arranged ? arranged.text : shown], { type: 'application/yaml' }), `${info.scenario.id}.yaml`);
+    const opened = fileNameOf(session.source) ?? '';
+    // The model of a Compose file, say, must not replace that file.
+    const isOwn = /\.ya?ml$/i.test(opened) && !info.scenario.source?.document['imported'];
+    download(
+      new Blob([arranged ? arranged.text : shown], { type: 'application/yaml' }),
+      isOwn ? opened : `${info.scenario.id}.yaml`,
+    );
   };
   return (
     <section className="textpane" aria-label={text('system.text')}>
