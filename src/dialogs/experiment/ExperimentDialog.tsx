@@ -21,6 +21,7 @@ import {
 import { ExperimentFields } from './ExperimentFields.tsx';
 import { PredictionDialog } from './prediction/PredictionDialog.tsx';
 import { Results } from './Results.tsx';
+import { isAboutOpenDesign } from './same-design.ts';
 import '../open/open.css';
 import './experiment.css';
 
@@ -41,7 +42,8 @@ function SweepDialog({ session, open, close }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   const { scenario } = useStore(session.store, (state) => state.info);
-  const experiment = useStore(experiments, (all) => all.get(experimentAddress()));
+  const latest = useStore(experiments, (all) => all.get(experimentAddress()));
+  const experiment = latest && isAboutOpenDesign(latest, session) ? latest : undefined;
   const [variables, setVariables] = useState<readonly Variable[] | null>(null);
   useEffect(() => {
     session.player.pause();
@@ -62,14 +64,20 @@ function SweepDialog({ session, open, close }: Props): ReactNode {
     >
       <div className="experimentparts">
         {variables ? (
-          <Form session={session} scenario={scenario} variables={variables} experiment={experiment} />
+          <Form
+            session={session}
+            scenario={scenario}
+            variables={variables}
+            experiment={experiment}
+            askedBefore={latest?.asked}
+          />
         ) : (
           <div />
         )}
         {experiment ? (
           <Results experiment={experiment} open={openRun} scrollsIntoView />
         ) : (
-          <p className="experimentempty">{text('experiment.empty')}</p>
+          <p className="experimentempty">{text(latest ? 'experiment.other-design' : 'experiment.empty')}</p>
         )}
       </div>
     </Dialog>
@@ -89,13 +97,14 @@ type FormProps = {
   readonly scenario: Scenario;
   readonly variables: readonly Variable[];
   readonly experiment: Experiment | undefined;
+  readonly askedBefore: Asked | undefined;
 };
 
-function Form({ session, scenario, variables, experiment }: FormProps): ReactNode {
+function Form({ session, scenario, variables, experiment, askedBefore }: FormProps): ReactNode {
   const text = useText();
   const [asked, setAsked] = useState(() => {
     const isKnown = (name: string): boolean => variables.some(({ parameter }) => parameter.name === name);
-    return experiment?.asked.vary.every(({ name }) => isKnown(name)) ? experiment.asked : firstAsked(variables);
+    return askedBefore?.vary.every(({ name }) => isKnown(name)) ? askedBefore : firstAsked(variables);
   });
   const [refused, refuse] = useState<Problem | null>(null);
   const isRunning = experiment?.isRunning === true;

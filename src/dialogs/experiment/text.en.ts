@@ -19,6 +19,8 @@ export const texts = {
   'experiment.done': '{done} of {total} runs',
   'experiment.not-kept': 'This browser cannot store the results. Download the CSV to keep them.',
   'experiment.outdated': 'A protocol has changed since these results were measured. Start the experiment again.',
+  'experiment.other-design':
+    'The scenario has changed since the last experiment. Start it again, or undo the change to see its results.',
   'experiment.failed': 'A run ended unexpectedly, perhaps for lack of memory. The finished runs are shown.',
   'experiment.results': 'Results',
   'experiment.finding.curve': '{metric} goes from {low} at {lowest} to {high} at {highest}.',

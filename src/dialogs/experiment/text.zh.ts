@@ -18,6 +18,7 @@ export const texts = {
   'experiment.done': '已运行 {done} 次，共 {total} 次',
   'experiment.not-kept': '浏览器无法保存这些结果。如需保留，请下载 CSV。',
   'experiment.outdated': '测得这些结果之后，协议有过改动。请重新开始实验。',
+  'experiment.other-design': '上次实验之后，场景已有改动。请重新开始实验；撤销改动，就能看到上次的结果。',
   'experiment.failed': '有一次运行意外中止，可能是内存不足。下面是已完成的结果。',
   'experiment.results': '结果',
   'experiment.finding.curve': '{metric}：在 {lowest} 时最低，为 {low}；在 {highest} 时最高，为 {high}。',

@@ -32,7 +32,7 @@ export function ExploreDialog({ session, close }: RunDialogProps): ReactNode {
     most: '200000',
     allowance: { losses: 0, duplicates: 0, crashes: 0, ...scenario.allows },
   });
-  const { state, start, stop } = useSearch<ExploreState>();
+  const { state, start, stop, clear } = useSearch<ExploreState>();
   const most = readCount(asked.most);
   const protocols = [...new Set(scenario.processes.map(({ protocol }) => protocol))];
   const begin = (subject: OpenRequest): void => {
@@ -58,6 +58,7 @@ export function ExploreDialog({ session, close }: RunDialogProps): ReactNode {
         canStart={protocols.length === 1 && most !== null && most >= 1 && most <= STATES_MAX}
         start={begin}
         stop={stop}
+        clear={clear}
       >
         {state ? <Progress state={state} most={most ?? 1} /> : null}
       </SearchForm>

@@ -27,7 +27,7 @@ export function HuntDialog({ session, close }: RunDialogProps): ReactNode {
   const usual = usualFaults(scenario.processes.map(({ protocol }) => appearanceOf(protocol) ?? {}));
   const [asked, setAsked] = useState<Asked>({ first: '1', count: '200', faults: usual });
   const [total, setTotal] = useState(0);
-  const { state, start, stop } = useSearch<HuntState>();
+  const { state, start, stop, clear } = useSearch<HuntState>();
   const begin = (subject: OpenRequest): void => {
     const request: HuntRequest = { ...subject, faults: asked.faults };
     const [first, count] = [readCount(asked.first) ?? 1, readCount(asked.count) ?? 1];
@@ -45,6 +45,7 @@ export function HuntDialog({ session, close }: RunDialogProps): ReactNode {
         canStart={isValid(asked)}
         start={begin}
         stop={stop}
+        clear={clear}
       >
         {state ? <Progress state={state} total={total} /> : null}
         {state ? <Sought session={session} reached={state.reached} /> : null}

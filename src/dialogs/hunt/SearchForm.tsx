@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useEffectEvent, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Counterexample, OpenRequest } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
@@ -19,12 +19,23 @@ type Props = {
   /** Gets the scenario, with the rules that are turned off. */
   readonly start: (request: OpenRequest) => void;
   readonly stop: () => void;
+  readonly clear: () => void;
   /** The search's progress and result. */
   readonly children: ReactNode;
 };
 
 /** Starts and stops a search for violations, and opens the counterexample. */
-export function SearchForm({ session, close, fields, state, canStart, start, stop, children }: Props): ReactNode {
+export function SearchForm({
+  session,
+  close,
+  fields,
+  state,
+  canStart,
+  start,
+  stop,
+  clear,
+  children,
+}: Props): ReactNode {
   const text = useText();
   const { scenario, bugs: rules = [] } = useStore(session.store, ({ info }) => info);
   const [off, setOff] = useState(scenario.bugs);
@@ -32,6 +43,9 @@ export function SearchForm({ session, close, fields, state, canStart, start, sto
   const main = useRef<HTMLButtonElement>(null);
   const running = state !== null && state.phase !== 'over';
   useEffect(() => session.player.pause(), [session]);
+  // A result belongs to the scenario and the rules that it was found with.
+  const forget = useEffectEvent(clear);
+  useEffect(() => forget(), [scenario, off]);
   const halt = (): void => {
     main.current?.focus();
     stop();

@@ -11,6 +11,8 @@ type SearchControl<State> = {
   readonly state: State | null;
   readonly start: (first: State, search: (pool: WorkerPool, tell: (state: State) => void) => Promise<void>) => void;
   readonly stop: () => void;
+  /** Stops the search, and forgets its result. */
+  readonly clear: () => void;
 };
 
 /** A search on the pool of workers, which is stopped when the component unmounts. */
@@ -33,6 +35,10 @@ export function useSearch<State extends Searching>(): SearchControl<State> {
       void search.run(async ({ pool }) => work(pool, (now) => current.current === search && setState(now)));
     },
     stop,
+    clear() {
+      stop();
+      setState(null);
+    },
   };
 }
 

@@ -16,6 +16,7 @@ import { Results } from '../Results.tsx';
 import { Assumptions, type Answers } from './Assumptions.tsx';
 import { Limits } from './Limits.tsx';
 import { RecordedBesideSimulated } from './RecordedBesideSimulated.tsx';
+import { isAboutOpenDesign } from '../same-design.ts';
 import './prediction.css';
 
 type Props = { readonly session: Session; readonly open: (request: OpenRequest) => void; readonly close: () => void };
@@ -66,7 +67,7 @@ export function PredictionDialog({ session, open, close }: Props): ReactNode {
   const source = scenario.source!;
   const prediction = predict(source.document);
   const hasLimit = !isUnlimited(source.document);
-  const experiment = hasLimit ? latest : undefined;
+  const experiment = hasLimit && latest && isAboutOpenDesign(latest, session) ? latest : undefined;
   useEffect(() => {
     let isStale = false;
     session.player.pause();
