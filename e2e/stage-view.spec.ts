@@ -100,3 +100,18 @@ test('a pause has a row, and the vote request that waits at the paused server do
   await expect(diagram.getByText('paused', { exact: true })).toBeVisible();
   await expect(diagram.getByText(/^Vote request/).last()).toHaveText('Vote request, held');
 });
+
+test('in a saved picture, no label of the sequence reaches out of its frame', async ({ page }) => {
+  await openScenario(page, 'raft-election', '0.5 s');
+  await button(page, 'More').click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('menuitem', { name: 'Save as a picture (SVG)' }).click();
+  const picture = await readFile(await (await download).path(), 'utf8');
+  await page.goto('about:blank');
+  await page.setContent(picture);
+  const starts = await page
+    .locator('svg svg svg text', { hasText: / ms$/ })
+    .evaluateAll((labels: SVGTextElement[]) => labels.map((label) => label.getBBox().x));
+  expect(starts.length).toBeGreaterThan(0);
+  expect(Math.min(...starts)).toBeGreaterThanOrEqual(0);
+});

@@ -178,9 +178,11 @@ function styled(element: Element): string {
         name,
       ),
   );
+  const outer = getComputedStyle(element.parentElement ?? element);
   const looks = written.flatMap((name) => {
     const value = style.getPropertyValue(name);
-    if (value === '' || value === usual[name]) return [];
+    // Without the attribute, the element would inherit its parent's value.
+    if (value === '' || (value === usual[name] && outer.getPropertyValue(name) === value)) return [];
     return [attribute(name, name === 'fill' || name === 'stroke' ? paint(value) : value)];
   });
   // WebKit's computed style does not reflect the attribute.
