@@ -136,6 +136,9 @@ test('errors stand at their line, and code with errors survives a reload', { tag
   await reload(page);
   await expect(status(page)).toContainText('Line 15: ');
   await expect(editor(page)).toContainText('expire(self state)');
+  await button(page, 'Share').click();
+  await expect(page.getByRole('dialog')).toContainText('The text in the editor does not run.');
+  await page.keyboard.press('Escape');
 
   await editor(page).press('ControlOrMeta+End');
   await page.keyboard.type('self.setT');

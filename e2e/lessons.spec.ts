@@ -49,6 +49,12 @@ test('a lesson is made on the page, solved from its link on a phone, and graded'
   await editor.getByRole('textbox', { name: 'Question text' }).fill('Who <b>wins</b>?');
   await editor.getByRole('textbox', { name: 'Answer 1' }).fill('S1');
   await editor.getByRole('textbox', { name: 'Answer 2' }).fill('S4');
+  const runDecides = editor.getByRole('checkbox').first();
+  await runDecides.check();
+  await press(editor, 'Link or file');
+  await expect(page.getByRole('dialog')).toContainText('No choice of this question is right.');
+  await page.keyboard.press('Escape');
+  await runDecides.uncheck();
   await editor.getByRole('radio', { name: 'Answer 2 is correct' }).check();
   await editor.focus();
   await goTo(page, '500ms');
@@ -95,4 +101,17 @@ test('a lesson is made on the page, solved from its link on a phone, and graded'
   await press(resumed, 'Clear my answers');
   await press(resumed, 'Press again to clear them');
   await expect(resumed).toContainText('Predict first.');
+});
+
+test('the card of a lesson that was skipped through shows its score', async ({ page }) => {
+  await visit(page, '#/routing-two-ways?lesson=which-way');
+  await page
+    .getByRole('button', { name: /^Go to step/ })
+    .last()
+    .click();
+  await expect(page.getByText(/^Points: 0 of/)).toBeVisible(WORK);
+  await button(page, 'Course')
+    .or(page.getByRole('link', { name: 'Course', exact: true }))
+    .click();
+  await expect(page.getByRole('link', { name: /which way leads to B/ }).first()).toContainText('Points: 0 of');
 });

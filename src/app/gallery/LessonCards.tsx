@@ -17,8 +17,10 @@ type Props = {
 
 function progressText({ steps }: CourseLesson, progress: LessonProgress | undefined, text: Translate): string {
   if (!progress) return text('gallery.lesson', { steps: steps.length });
-  if (progress.finished) return text('gallery.lesson.finished');
-  return text('gallery.lesson.begun', { step: progress.step + 1, steps: steps.length });
+  if (!progress.finished) return text('gallery.lesson.begun', { step: progress.step + 1, steps: steps.length });
+  if (progress.score) return text('gallery.lesson.score', progress.score);
+  const asked = steps.filter(({ question, task }) => question ?? task).length;
+  return text('gallery.lesson.answered', { answered: progress.responses.length, asked });
 }
 
 function progressIn(lesson: CourseLesson, recent: readonly RecentRun[]): LessonProgress | undefined {

@@ -1,4 +1,5 @@
 import { useEffect, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
 import type { Problem } from '../../../workers/service/contract.ts';
 import { COMMENT_LENGTH_MAX, EVENTS_MAX } from '../../../workers/core/model/recording.ts';
 import { isObject, type Json } from '../../../workers/core/util/json.ts';
@@ -19,6 +20,7 @@ import { LINK_LENGTH_MAX } from './limits.ts';
 import { saveRecording, saveScenario } from '../../run/saving/save.ts';
 import '../../panels/share/share.css';
 import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
+import { ShareProblems } from './ShareProblems.tsx';
 
 type Made =
   | { readonly kind: 'making' }
@@ -40,6 +42,8 @@ export function ShareDialog({ session, close }: RunDialogProps): ReactNode {
   const runs = useRuns(session);
   const { store } = runs[0]?.session ?? session;
   const [comment, setComment] = useState(() => ownComment(store.getState()));
+  // Text that was typed just before may begin to run while the dialog is open.
+  const scenario = useStore(session.store, ({ info }) => info.scenario);
   const [stopped, setStopped] = useState(false);
   const write = (sentence: string): void => {
     setStopped(false);
@@ -79,11 +83,12 @@ export function ShareDialog({ session, close }: RunDialogProps): ReactNode {
       left = true;
       stopDigest(session);
     };
-  }, [session, runs, comment]);
+  }, [session, runs, comment, scenario]);
 
   return (
     <Dialog title={text('share.title')} close={close}>
       {runs.some((run) => holdsRealTraffic(run.session.store.getState())) ? <p>{text('share.captured')}</p> : null}
+      <ShareProblems session={session} />
       {made.kind === 'making' ? (
         <>
           <output>{text('share.making')}</output>

@@ -4,6 +4,8 @@ export const texts = {
   'share.making': 'Making the link …',
   'share.stopped':
     'You stopped the digest. The whole run is shared without one, so whoever opens it is not told if it plays differently.',
+  'share.draft': 'The text in the editor does not run. The link and the files have the last version that did.',
+  'share.step': 'Step {step} of the lesson is not ready: {problem}',
   'share.link': 'Link',
   'share.copied': 'The link is on the clipboard.',
   'share.copy-by-hand': 'The browser does not let the page use the clipboard: copy the link from here.',

@@ -3,6 +3,8 @@ export const texts = {
   'share.title': '分享这次运行',
   'share.making': '正在生成链接…',
   'share.stopped': '已停止计算摘要。分享的仍是完整的运行，只是不带摘要：别人打开时即使结果不同，也不会得到提示。',
+  'share.draft': '编辑器里的内容还不能运行。链接和文件里是上一个能运行的版本。',
+  'share.step': '课程的第 {step} 步还没做好：{problem}',
   'share.link': '链接',
   'share.copied': '链接已复制到剪贴板。',
   'share.copy-by-hand': '浏览器不允许页面使用剪贴板，请在这里手动复制链接。',

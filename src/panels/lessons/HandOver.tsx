@@ -15,7 +15,7 @@ const FAILED: Problem = { key: 'open.failed', args: {} };
 type Props = { readonly session: Session; readonly home: BranchId; readonly lesson: LessonState };
 
 function resultOf(
-  { content, progress: { mode: _mode, source: _source, ...progress } }: LessonState,
+  { content, progress: { mode: _mode, source: _source, score: _score, ...progress } }: LessonState,
   home: BranchId,
 ): RecordingExtras {
   return { scenarioOf: home, lesson: content, progress };

@@ -1,4 +1,4 @@
-import { useCallback, useState, type ReactNode } from 'react';
+import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Response } from '../../../workers/core/model/presentation/lesson.ts';
 import { useText } from '../../base/i18n/text.ts';
@@ -21,16 +21,19 @@ export function Score({ session, loaded, responses }: Props & { readonly respons
   );
   const answer = useAsync(session, mark);
   const marks = answer?.ok ? answer.value : [];
-  if (marks.length === 0) return null;
   const points = marks.filter(({ outcome }) => outcome === 'passed').length;
+  const maximum = marks.length;
+  useEffect(() => {
+    if (maximum > 0) updateProgress(session, { score: { points, maximum } });
+  }, [session, points, maximum, answer]);
+  if (maximum === 0) return null;
   // A task can be tried again; only the first prediction counts.
   const open = marks
     .filter(({ kind, outcome }) => outcome === 'skipped' || (kind === 'task' && outcome === 'failed'))
     .map(({ step }) => String(step + 1));
   return (
     <p className="lessonnote">
-      {text('lesson.score', { points, maximum: marks.length })}{' '}
-      {open.length > 0 ? text('lesson.score.open', { steps: open }) : null}
+      {text('lesson.score', { points, maximum })} {open.length > 0 ? text('lesson.score.open', { steps: open }) : null}
     </p>
   );
 }

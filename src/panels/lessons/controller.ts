@@ -128,7 +128,7 @@ export class LessonController {
   /** Forgets all answers and the learner's name, and goes to the first step. */
   clear(): Promise<void> {
     return this.#whenLoaded(async (loaded) => {
-      const { learner: _learner, finished: _finished, ...progress } = this.#progress;
+      const { learner: _learner, finished: _finished, score: _score, ...progress } = this.#progress;
       const { store } = this.#session;
       store.setState({ lesson: { ...store.getState().lesson!, progress: { ...progress, responses: [] } } });
       this.#attempts.clear();
@@ -353,7 +353,11 @@ export class LessonController {
 
 export function updateProgress({ store }: Session, changes: Partial<LessonProgress>): void {
   const { lesson } = store.getState();
-  if (lesson) store.setState({ lesson: { ...lesson, progress: { ...lesson.progress, ...changes } } });
+  if (!lesson) return;
+  const { score: _outdated, ...unscored } = lesson.progress;
+  store.setState({
+    lesson: { ...lesson, progress: { ...(changes.responses ? unscored : lesson.progress), ...changes } },
+  });
 }
 
 const controllers = new WeakMap<Session, LessonController>();

@@ -79,6 +79,7 @@ export const progressSchema: v.GenericSchema<unknown, LessonProgress> = object({
   step: whole,
   responses: list(response, STEPS_MAX),
   finished: optional(v.literal(true)),
+  score: optional(object({ points: whole, maximum: whole })),
   learner: optional(words),
   mode: optional(v.picklist(['edit', 'preview'])),
   source: optional(sourceSchema),

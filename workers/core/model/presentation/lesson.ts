@@ -157,6 +157,8 @@ export type LessonProgress = {
   readonly responses: readonly Response[];
   /** The learner has reached the lesson's last step. */
   readonly finished?: true;
+  /** The points of the responses, for the lesson's card. Grading works them out anew. */
+  readonly score?: { readonly points: number; readonly maximum: number };
   readonly learner?: string;
   /** Set while the author edits or previews the lesson. */
   readonly mode?: 'edit' | 'preview';
