@@ -30,7 +30,8 @@ export function Logs({ session }: { readonly session: Session }): ReactNode {
     ...rows.flatMap(({ entries, deleted }) => [entries.at(-1)?.index ?? 0, deleted.at(-1)?.index ?? 0]),
   );
   const first = Math.min(last, ...rows.flatMap(({ entries }) => entries[0]?.index ?? last));
-  const indexes = last === 0 ? [] : Array.from({ length: last - first + 1 }, (_item, at) => first + at);
+  const cells = rows.flatMap(({ entries, deleted }) => [...entries, ...deleted]);
+  const indexes = [...new Set(cells.map(({ index }) => index))].filter((index) => index >= first).sort((a, b) => a - b);
   const same = endOfSame(rows, last);
   const isNarrow = (index: number): boolean => index <= last - TOLD || (same - first >= SAME_MIN && index < same);
   // The newest entries are at the right.

@@ -23,8 +23,15 @@ export function markedIndex(rows: readonly LogRow[], mark: StageView['mark']): n
   return rows.flatMap(({ entries, deleted }) => [...entries, ...deleted]).find(({ text }) => text === mark)?.index;
 }
 
-/** The `count` indexes to show: the newest, after the marked one if that is older. */
-export function shownIndexes(rows: readonly LogRow[], marked: number | undefined, count: number): number[] {
-  const first = Math.max(1, ...rows.map(({ lastIndex }) => lastIndex - count + 1));
-  return Array.from({ length: count }, (_, at) => (at === 0 ? Math.min(first, marked ?? first) : first + at));
+/** The `count` indexes to show: the marked one, the end of each log from the longest on, and then those before the ends. */
+export function shownIndexes(
+  rows: readonly Pick<LogRow, 'lastIndex'>[],
+  marked: number | undefined,
+  count: number,
+): number[] {
+  const ends = rows.map(({ lastIndex }) => lastIndex).sort((a, b) => b - a);
+  const last = Math.max(count, ...ends);
+  const before = Array.from({ length: count }, (_, back) => [last, ...ends].map((end) => end - back));
+  const wanted = new Set([marked ?? last, ...before.flat()].filter((index) => index >= 1 && index <= last));
+  return [...wanted].slice(0, count).sort((a, b) => a - b);
 }

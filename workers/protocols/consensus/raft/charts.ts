@@ -14,6 +14,8 @@ import { maxBy } from '../../../core/util/list.ts';
 
 /** How many of the newest entries the chart shows of each server's log. */
 const ENTRIES_SHOWN = 18;
+/** How many it shows of a log that ends before those. */
+const END_SHOWN = 6;
 
 type Deleted = ByServer<readonly LogCell[]>;
 
@@ -47,7 +49,7 @@ function rowOf(
   last: number,
   deleted: readonly LogCell[],
 ): LogRow {
-  const first = Math.max(log.snapshotIndex + 1, last - ENTRIES_SHOWN + 1, 1);
+  const first = Math.max(log.snapshotIndex + 1, Math.min(last - ENTRIES_SHOWN, log.lastIndex - END_SHOWN) + 1, 1);
   const progress = leader?.state.progress.find(({ server }) => server === node);
   return {
     node,
