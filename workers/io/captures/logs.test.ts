@@ -45,6 +45,24 @@ const entry = (url: string, started: string, timings: object, status = 200): obj
   timings,
 });
 
+test.each([
+  [0, { done: 3, failed: 2 }],
+  [200, { done: 5, failed: 0 }],
+])('at the last event of an archive, its last requests with the status %i have ended', (status, counts) => {
+  const entries = [0, 1, 2, 3, 4].map((second) =>
+    entry(
+      'http://shop.test/',
+      `2026-12-17T10:00:0${second}.000Z`,
+      { wait: 20, receive: second < 3 ? 0 : 1200 },
+      second < 3 ? 200 : status,
+    ),
+  );
+  const scenario = opened('a.har', JSON.stringify({ log: { entries } }));
+  const kernel = new Kernel({ scenario, seed: 1, registry, interventions: [] });
+  while (kernel.step());
+  expect(kernel.folds.report(kernel.world, kernel.world.time)!.headline).toMatchObject(counts);
+});
+
 describe('an HTTP archive', () => {
   const first = entry('http://shop.test/orders?id=7', '2026-12-17T10:00:00.000Z', {
     blocked: 1,

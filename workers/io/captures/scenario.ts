@@ -10,6 +10,7 @@ import { DAY, MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/tim
 import type { NodeId } from '../../core/model/topology.ts';
 import type { IndexedCapture } from '../../protocols/messaging/capture/contents.ts';
 import type { Config, Sighting } from '../../protocols/messaging/capture/state.ts';
+import { maxBy } from '../../core/util/list.ts';
 
 /** The content of a capture, in any file format. */
 export type CapturedRun = {
@@ -80,6 +81,9 @@ function partsOf(nodes: readonly NodeId[], packets: readonly Sighting[]): JsonOb
 /** The public fields of an attachment are JSON; the page's handle of its file passes for an empty object. */
 const asJson = (attachment: object): JsonObject => attachment as JsonObject;
 
+const endOf = ({ start, phases }: Config['requests'][number]): Nanoseconds =>
+  phases.reduce((sum, phase) => sum + phase, start);
+
 /** Virtual time ends after 104 days. A machine that sets its clock while it captures makes a capture of decades. */
 export const DAYS_MAX = 100;
 
@@ -101,16 +105,11 @@ export function scenarioOf(story: CapturedRun): Scenario {
   }
   const latencyOf = (from: NodeId, to: readonly NodeId[]): Nanoseconds =>
     to.reduce((most, one) => Math.max(most, latencies.get(from)?.get(one) ?? 0), 0);
-  const received = (requests ?? []).reduce(
-    (last, { start, phases }) =>
-      Math.max(
-        last,
-        phases.reduce((sum, phase) => sum + phase, start),
-      ),
-    0,
-  );
-  const horizon =
-    packets.reduce((last, { time, from, to }) => Math.max(last, time + latencyOf(from, to)), received) + MILLISECOND;
+  const last = maxBy(requests ?? [], endOf);
+  const lastArrival = packets.reduce((latest, { time, from, to }) => Math.max(latest, time + latencyOf(from, to)), 0);
+  const lastEnd = last ? endOf(last) : 0;
+  const end = !overview && lastEnd > lastArrival && { node: last?.call?.from ?? packets[0]!.from, time: lastEnd };
+  const horizon = Math.max(lastArrival, lastEnd) + MILLISECOND;
   if (horizon > DAYS_MAX * DAY) {
     throw fileError('capture.too-long', { days: Math.ceil(horizon / DAY), maximum: DAYS_MAX });
   }
@@ -127,6 +126,7 @@ export function scenarioOf(story: CapturedRun): Scenario {
         nodes: 'all',
         config: {
           ...(attachment ? { attachment: asJson(attachment) } : { packets, ...(requests && { requests }) }),
+          ...(end && { end }),
           ...(warnings.length > 0 && { warnings }),
           ...(overview && { services: nodes.map(({ id }) => id) }),
           ...partsOf(

@@ -7,6 +7,7 @@ export const notes = {
   'capture.send': { weight: 50, slots, forms: { about: [], group: ['others'] } },
   'capture.again': { weight: 82, slots: [...slots, 'first', 'waited'], forms: { unseen: [] } },
   'capture.get': { weight: 30, slots, forms: { about: [] } },
+  'capture.end': { weight: 30, slots: ['node'] },
   'capture.span-sent': { weight: 50, slots: ofSpans, forms: { message: [], answer: [], failure: [] } },
   'capture.span-got': { weight: 30, slots: ofSpans },
 } as const satisfies NoteKinds;

@@ -5,7 +5,7 @@ import { contentsOf, nextFrom } from './contents.ts';
 import { after, queuesOf } from './queues.ts';
 import type { Config, Count, Recorded, Sighting, State } from './state.ts';
 
-type Node = Self<Config, Recorded, 'next'>;
+type Node = Self<Config, Recorded, 'next' | 'end'>;
 
 const none: Count = { packets: 0, bytes: 0 };
 const more = ({ packets, bytes }: Count, length: number): Count => ({ packets: packets + 1, bytes: bytes + length });
@@ -56,22 +56,29 @@ function partOf({ brokers, publishers, consumers, services }: Config, node: Node
 }
 
 /** Replays a capture: each packet leaves its sender at its recorded time, and no protocol logic runs. */
-export const capture: Protocol<Config, State, Recorded, 'next', never> = {
+export const capture: Protocol<Config, State, Recorded, 'next' | 'end', never> = {
   name: 'capture',
   behaviour: 1,
   // A packet's length was captured with all its headers.
   header: 0,
   size: ({ length }) => length,
   shouldDrop: ({ number }, config) => packetAt(config, number)?.lost === true,
-  start: (self, config) => ({
-    part: partOf(config, self.id),
-    queues: queuesOf(config, self.id),
-    next: waitBehind(self, 0),
-    sent: none,
-    received: none,
-    heard: null,
-  }),
-  expire(self, state) {
+  start(self, config) {
+    if (config.end?.node === self.id) self.setTimer('end', config.end.time);
+    return {
+      part: partOf(config, self.id),
+      queues: queuesOf(config, self.id),
+      next: waitBehind(self, 0),
+      sent: none,
+      received: none,
+      heard: null,
+    };
+  },
+  expire(self, state, timer) {
+    if (timer === 'end') {
+      self.note('capture.end', { node: self.id });
+      return state;
+    }
     const { next: number, sent } = state;
     const packet = number === null ? undefined : packetAt(self.config, number);
     if (number === null || !packet) return state;

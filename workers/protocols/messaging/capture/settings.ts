@@ -134,6 +134,14 @@ export const captureSettings = {
   services: { type: 'node', list: true, default: [], fixed: true, isAdded: true },
   packets: { type: 'object', list: true, fields: sighting, default: [], fixed: true },
   requests: { type: 'object', list: true, fields: request, default: [], fixed: true },
+  /** When and where the last request ends, if no packet comes as late: it got no answer, or a long one. */
+  end: {
+    type: 'object',
+    fields: { node: { type: 'node' }, time: sighting.time },
+    default: null,
+    fixed: true,
+    isAdded: true,
+  },
   /** In place of `packets` and `requests`. */
   attachment: { type: 'object', fields: attachment, default: null, fixed: true },
   /** The report of the file's reader: what it understood, left out and estimated. */
