@@ -47,11 +47,24 @@ function ChangeButton({ session }: { readonly session: Session }): ReactNode {
   );
 }
 
-/** Sends the protocol's main request. */
+/** Sends the protocol's main request, and beside it a read, if the protocol has one. */
 export function RequestButton({ session }: { readonly session: Session }): ReactNode {
-  const text = useText();
   useRequestOffers(session);
-  const verb = useStore(session.store, ({ requestOffers }) => requestOffers?.requests[0]?.verb);
+  const offers = useStore(session.store, ({ requestOffers }) => requestOffers?.requests);
+  const main = offers?.[0]?.verb;
+  if (!main) return <ChangeButton session={session} />;
+  const verbs = new Set([main, ...offers.map(({ verb }) => verb).filter((verb) => verb === 'read')]);
+  return [...verbs].map((verb) => <VerbButton key={verb} session={session} verb={verb} />);
+}
+
+function VerbButton({
+  session,
+  verb,
+}: {
+  readonly session: Session;
+  readonly verb: OfferedRequest['verb'];
+}): ReactNode {
+  const text = useText();
   const subscribe = useCallback(
     (changed: () => void) => {
       const stops = [session.player.onFrame(changed), session.store.subscribe(changed)];
@@ -59,8 +72,7 @@ export function RequestButton({ session }: { readonly session: Session }): React
     },
     [session],
   );
-  const request = useSyncExternalStore(subscribe, () => verb && chooseRequest(session, verb));
-  if (!verb) return <ChangeButton session={session} />;
+  const request = useSyncExternalStore(subscribe, () => chooseRequest(session, verb));
   return (
     <button
       type="button"

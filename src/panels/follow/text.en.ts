@@ -4,6 +4,7 @@ export const texts = {
   'request.request': 'Send a request',
   'request.write': 'Write',
   'request.read': 'Read',
+  'request.read-unchecked': 'Read x without asking the others',
   'request.propose': 'Propose',
   'request.publish': 'Publish',
   'request.lock': 'Take the lock',

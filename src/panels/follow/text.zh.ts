@@ -3,6 +3,7 @@ export const texts = {
   'request.request': '发送请求',
   'request.write': '写入',
   'request.read': '读取',
+  'request.read-unchecked': '不问其他服务器，直接读取 x',
   'request.propose': '提议',
   'request.publish': '发布消息',
   'request.lock': '申请锁',

@@ -44,7 +44,7 @@ export type UnitTrace = {
 export type NoteRole = 'queue' | 'work' | 'wait' | 'retry' | 'hold' | 'obstacle' | 'fallback' | 'end' | 'refusal';
 
 export type MainRequest = {
-  readonly verb: 'ping' | 'request' | 'write' | 'read' | 'propose' | 'publish' | 'lock';
+  readonly verb: 'ping' | 'request' | 'write' | 'read' | 'read-unchecked' | 'propose' | 'publish' | 'lock';
   /** What follows the verb: a value, or the id of a node. */
   readonly value?: string;
   /** The kinds of nodes that take it. Default: all. */

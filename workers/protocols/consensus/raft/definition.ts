@@ -27,6 +27,7 @@ export const raftDefinition = defineEntry({
     words: raftElection,
     refuses: ['raft.propose-refused', 'raft.propose-refused-transfer'],
     forwards: ['raft.forward'],
+    reads: { asked: 'raft.read-asked', answered: 'raft.read-value', failed: 'raft.read-failed' },
     hasRisingTerms: true,
     reconfigures: ['raft.configuration', 'raft.joint'],
     voters(worldView, leader) {

@@ -4,6 +4,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import type { Process } from './persistence.ts';
 import { stateWith, type Draft, type State } from './state.ts';
+import { refuseRead } from './read-result.ts';
 
 /** Restarts the election timer with a new random timeout (Raft paper, section 5.2). @returns the timeout */
 export function resetElectionTimer(self: Process): Nanoseconds {
@@ -65,7 +66,7 @@ function resign(self: Process, state: State, term: number, leader: NodeId | null
   self.clearTimer('transfer');
   resetElectionTimer(self);
   for (const { ref, from } of state.reads) {
-    if (from === null) notifyStateMachine(self, { kind: 'refused', ref, leader });
+    if (from === null) refuseRead(self, ref, leader);
   }
   notifyStateMachine(self, { kind: 'stepped-down', term, leader });
 }

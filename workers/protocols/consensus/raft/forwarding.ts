@@ -10,6 +10,7 @@ import { sendWhenSynced, type Process } from './persistence.ts';
 import { handleRead } from './reads.ts';
 import { proposeCommand } from './replication.ts';
 import { stateWith, type Config, type Forwarded, type Message, type State } from './state.ts';
+import { answerRead, refuseRead } from './read-result.ts';
 
 /** The time after which etcd gives up on a request (`ServerConfig.ReqTimeout`). */
 export function requestTimeout({ electionTimeoutMin }: Config): Nanoseconds {
@@ -130,8 +131,8 @@ export function continueForwarding(self: Process, before: State, now: State): St
   const isOver = (request: Forwarded): boolean => isReadable(request) || request.since < oldest;
   const over = state.forwarded.filter(isOver);
   for (const request of over) {
-    const { ref } = request;
-    notifyStateMachine(self, isReadable(request) ? { kind: 'readable', ref } : { kind: 'refused', ref, leader: null });
+    if (isReadable(request)) answerRead(self, state, request.ref);
+    else refuseRead(self, request.ref, null);
   }
   return over.length === 0
     ? state

@@ -44,6 +44,7 @@ import {
 import { receiveRequestVote } from './vote.ts';
 import { highestTerm, initialOf, type Initial } from './initial.ts';
 import { followRoster, mayLeave } from './membership/roster.ts';
+import { beginUserRead } from './read-result.ts';
 
 /**
  * Raft (Ongaro, Ousterhout: "In Search of an Understandable Consensus Algorithm", extended version; Ongaro's
@@ -244,9 +245,11 @@ function answer(self: Process, state: State, request: Request): State {
       return proposeCommand(self, state, request.data, request.ref);
     case 'campaign':
       return standNow(self, state);
-    case 'read':
-      if (forwards && !request.unchecked) return forwardToLeader(self, state, request.ref, true, null);
-      return handleRead(self, state, { ref: request.ref, from: null }, request.unchecked);
+    case 'read': {
+      const ref = request.ref ?? beginUserRead(self);
+      if (forwards && !request.unchecked) return forwardToLeader(self, state, ref, true, null);
+      return handleRead(self, state, { ref, from: null }, request.unchecked);
+    }
     case 'transfer':
       return transferLeadership(self, state, request.to);
     case 'snapshot':

@@ -1,12 +1,12 @@
 /** Reads that do not go through the log (Ongaro's dissertation, section 6.4), and leases (section 6.4.1). */
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { termAt } from './log.ts';
 import { sendWhenSynced, type Process } from './persistence.ts';
 import { isQuorum, tallyOfOwnVote, reachedByMajority, tallyOf, withTally } from './membership/quorum.ts';
 import { beginRound } from './replication.ts';
 import { stateWith, draftOfState, type PendingRead, type Reader, type State } from './state.ts';
+import { answerRead, refuseRead } from './read-result.ts';
 
 /**
  * The `round` of a pending read for which no heartbeats have been sent yet, because the new leader has still to commit
@@ -19,7 +19,7 @@ export function handleRead(self: Process, state: State, reader: Reader, unchecke
   const { ref, from } = reader;
   if (state.role !== 'leader') {
     self.note('raft.read-refused', { node: self.id, leader: state.leaderId, term: state.currentTerm });
-    if (from === null) notifyStateMachine(self, { kind: 'refused', ref, leader: state.leaderId });
+    if (from === null) refuseRead(self, ref, state.leaderId);
     return state;
   }
   if (unchecked) return allow(self, state, reader, state.commitIndex);
@@ -47,7 +47,7 @@ function allow(self: Process, state: State, { ref, from }: Reader, index: number
   if (from !== null) {
     return sendWhenSynced(self, state, from, { kind: 'ForwardReply', term: state.currentTerm, id: ref, index });
   }
-  notifyStateMachine(self, { kind: 'readable', ref });
+  answerRead(self, state, ref);
   return state;
 }
 

@@ -123,9 +123,9 @@ export const raftRequests = {
   propose: { data: { type: 'json' }, ref: { type: 'text', optional: true } },
   /**
    * Requests a read. With `unchecked`, a server that believes it is the leader answers without confirming that, so the
-   * result may be stale.
+   * result may be stale. Without `ref` it is a user's read of `x`.
    */
-  read: { ref: { type: 'text' }, unchecked: { type: 'boolean', optional: true } },
+  read: { ref: { type: 'text', optional: true }, unchecked: { type: 'boolean', optional: true } },
   /** Starts an election now, as if the election timeout had elapsed. */
   campaign: {},
   transfer: { to: { type: 'node' } },

@@ -370,6 +370,14 @@ export const texts = {
     '<n>{node}</n> may answer the read without asking the others: by its own clock, its lease is still valid.',
   'raft.read-lease.why':
     '<v>lease</v>= <b>{left}</b> ms left; it lasts an election timeout of <b>{timeout}</b> ms, less {drift}% for clock drift; read index <b>{index}</b>',
+  'raft.read-asked.sentence': '<n>{node}</n> is asked for the value of x.',
+  'raft.read-asked.why': '<v>read</v>adds no entry to the log',
+  'raft.read-value.sentence': '<n>{node}</n> answers the read: x = <b>{value}</b>.',
+  'raft.read-value.sentence_unset': '<n>{node}</n> answers the read: x has no value yet.',
+  'raft.read-value.sentence_snapshot': '<n>{node}</n> answers the read from its snapshot.',
+  'raft.read-value.why': '<v>as of</v>its applied entry <b>{index}</b>',
+  'raft.read-failed.sentence': '<n>{node}</n> gives the read up.',
+  'raft.read-failed.why': '<v>read</v>needs a leader that a majority confirms',
 
   'raft.says.voted': 'voted for {node}',
   'raft.says.alone': 'hears from no majority',

@@ -287,6 +287,14 @@ export const texts = {
   'raft.read-lease.sentence': '<n>{node}</n> 不必询问其他服务器就能答复读请求：按它自己的时钟，租约仍然有效。',
   'raft.read-lease.why':
     '<v>租约</v>= 还剩 <b>{left}</b> ms；全长为选举超时 <b>{timeout}</b> ms，再减 {drift}% 的时钟漂移；读取索引 <b>{index}</b>',
+  'raft.read-asked.sentence': '<n>{node}</n> 收到读取 x 的请求。',
+  'raft.read-asked.why': '<v>读取</v>不会往日志里添加条目',
+  'raft.read-value.sentence': '<n>{node}</n> 答复读请求：x = <b>{value}</b>。',
+  'raft.read-value.sentence_unset': '<n>{node}</n> 答复读请求：x 还没有值。',
+  'raft.read-value.sentence_snapshot': '<n>{node}</n> 用快照答复读请求。',
+  'raft.read-value.why': '<v>依据</v>已应用的条目 <b>{index}</b>',
+  'raft.read-failed.sentence': '<n>{node}</n> 放弃了这次读取。',
+  'raft.read-failed.why': '<v>读取</v>需要一位得到多数派确认的领导者',
 
   'raft.says.voted': '已投给 {node}',
   'raft.says.alone': '未收到多数派回应',

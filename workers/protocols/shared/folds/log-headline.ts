@@ -22,6 +22,8 @@ type Cluster = {
   readonly refuses: readonly NoteKey[];
   /** The notes by which it sends a proposal on to its leader. */
   readonly forwards?: readonly NoteKey[];
+  /** The notes on a user's read, which name it by their `ref`. */
+  readonly reads?: { readonly asked: NoteKey; readonly answered: NoteKey; readonly failed: NoteKey };
   /** If the log's terms never decrease, applying an entry also fails the later pending entries of earlier terms. */
   readonly hasRisingTerms?: true;
   /** For a log whose new leader appends nothing, and so replaces none of the entries that it has never heard of. */
@@ -160,7 +162,8 @@ function accept(work: AccountDraft, event: TapeEvent, before: Proposals, entry: 
   // A user's write does not show the scenario's clients where to go, nor does a forwarded one.
   if (event.by !== undefined || event.input.kind !== 'request') return before;
   // Clients that have found another server no longer wait for the frozen one.
-  if (proposer !== null && proposer !== event.node) work.failAllOf(proposer);
+  const hasLeft = proposer !== null && proposer !== event.node;
+  if (hasLeft && work.openKeys(proposer).some((key) => key.startsWith(UNREAD))) work.failAllOf(proposer);
   return { proposer: event.node, unread };
 }
 
@@ -185,7 +188,7 @@ function followEntries(cluster: Cluster, work: AccountDraft, observed: Observed,
     const { key, args } = effect;
     if (key === words.proposes) {
       proposals = accept(work, event, proposals, entryIn(args));
-    } else if (isNote(effect, forwards) && event.input.kind === 'request') {
+    } else if (isNote(effect, forwards) && event.input.kind === 'request' && args['form'] !== 'read') {
       proposals = accept(work, event, proposals, forwardedKey(event));
     } else if (isNote(effect, refuses) && event.input.kind === 'request') {
       proposals = refuse(work, observed, proposals);
@@ -196,6 +199,17 @@ function followEntries(cluster: Cluster, work: AccountDraft, observed: Observed,
     }
   }
   return proposals;
+}
+
+export const readKey = ({ node, ref }: NoteArgs): string => `read:${String(node)}:${String(ref)}`;
+
+function followReads({ reads }: Cluster, work: AccountDraft, { event }: Observed): void {
+  for (const effect of event.effects) {
+    if (effect.kind !== 'note') continue;
+    if (effect.key === reads?.asked) work.request(readKey(effect.args));
+    else if (effect.key === reads?.answered) work.deliver(readKey(effect.args));
+    else if (effect.key === reads?.failed) work.fail(readKey(effect.args));
+  }
 }
 
 /**
@@ -227,7 +241,7 @@ function servesStoreClients(protocol: string, { processes }: Scenario): boolean 
 
 /** An entry's latency runs from its proposal to its first application. */
 function logHeadline(cluster: Cluster): Headline<Memory> {
-  const { protocol, words, refuses, forwards = [], reconfigures = [], hasRisingTerms } = cluster;
+  const { protocol, words, refuses, forwards = [], reconfigures = [], reads, hasRisingTerms } = cluster;
   return {
     unit: 'entries',
     // An entry exists only once a leader does.
@@ -244,6 +258,7 @@ function logHeadline(cluster: Cluster): Headline<Memory> {
       ...refuses,
       ...forwards,
       ...reconfigures,
+      ...(reads ? [reads.asked, reads.answered, reads.failed] : []),
     ],
     initial: {
       leader: { node: null, term: 0 },
@@ -256,6 +271,7 @@ function logHeadline(cluster: Cluster): Headline<Memory> {
       const progress = hasRisingTerms ? loseEarlierTerms(cluster, work, observed, memory.progress) : memory.progress;
       const leader = followLeader(cluster, work, observed, memory.leader);
       loseAbandoned(cluster, work, observed);
+      followReads(cluster, work, observed);
       return { leader, progress, proposer, unread };
     },
     unheard(work, { node, time, process, request, isFrozen }, memory, scenario) {
