@@ -62,7 +62,7 @@ test('an engineer finds the weak spots of a file, watches the worst, asks for th
   const download = page.waitForEvent('download');
   await button(page, 'Save report').click();
   const report = readFileSync(await (await download).path(), 'utf8');
-  expect(report).toContain('--faults all,partition --fixes');
+  expect(report).toContain('--faults all --fixes');
   const reader = await page.context().newPage();
   await reader.setContent(report);
   await expect(reader.getByRole('heading', { level: 1 })).toContainText(capacity);

@@ -285,6 +285,7 @@ function addWeakSpots({ command, lazily }: Adding): void {
     ),
   )
     .option('--format <name>', MARKDOWN)
+    .option('--verbose', 'also list every failure, with its whole reason and the line that repeats it')
     .option('--shard <i/n>', 'try only the i-th of n equal shares of the failures')
     .option('--merge <files...>', 'no search: put the results (--json) of shards together')
     .action(lazily(async () => (await import('./commands/weak-spots/weak-spots.ts')).weakSpots));

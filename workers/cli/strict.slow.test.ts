@@ -121,7 +121,7 @@ test.each([
 
 test('weak-spots names an expectation that a failure misses without harm to the clients', async () => {
   const { out } = await say(argsOf('weak-spots OPTIONAL_CALL --faults crash --expect ads/pick.reliability>=99%'));
-  expect(out).toMatch(/ads crashes.*ads\/pick.reliability>=99%/);
+  expect(out).toMatch(/ads\/pick.reliability>=99%.*when ads\scrashes/s);
   expect(out).not.toContain('without a clear difference');
 });
 

@@ -9,10 +9,13 @@ type Rule = (name: string, options: OptionValues) => string | false;
 
 export const noEffect = (flag: string, why: string): string => `${flag} has no effect ${why}.`;
 
-const USED_BY_MERGE = ['merge', 'expect', 'strict', 'json', 'format', 'out', 'csv', 'svg'];
+const USED_BY_MERGE = ['merge', 'expect', 'strict', 'json', 'format', 'verbose', 'out', 'csv', 'svg'];
 
 const ofMerge: Rule = (name, { merge }) =>
   merge !== undefined && !USED_BY_MERGE.includes(name) && 'with --merge, which runs nothing: give it to each shard';
+
+const ofWeakSpots: Rule = (name, options) =>
+  ofMerge(name, options) || (name === 'verbose' && options['json'] === true && 'with --json, which has everything');
 
 const ofHunt: Rule = (name, options) =>
   ofMerge(name, options) || (name === 'effort' && options['faults'] === 'none' && 'with --faults none');
@@ -39,7 +42,7 @@ const ofRoutes: Rule = (name, { steps, set = [] }) => {
   return name === 'set' && steps === true && hasOthers && 'with --steps, but for infinity and splitHorizon';
 };
 
-const rules = { routes: ofRoutes, hunt: ofHunt, sweep: ofMerge, 'weak-spots': ofMerge, maelstrom: ofMaelstrom };
+const rules = { routes: ofRoutes, hunt: ofHunt, sweep: ofMerge, 'weak-spots': ofWeakSpots, maelstrom: ofMaelstrom };
 
 /** Warns of each given option that has no effect. `--strict` refuses it, since the check is not the one asked for. */
 export function watchUnusedOptions(command: Command, terminal: Terminal): void {

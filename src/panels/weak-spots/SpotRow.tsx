@@ -1,8 +1,9 @@
-import { useEffect, useState, type MouseEvent, type ReactNode } from 'react';
+import { Fragment, useEffect, useState, type MouseEvent, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { severityOf } from '../../../workers/analysis/weak-spots/report/ranking.ts';
 import { isFixable } from '../../../workers/analysis/weak-spots/report/rows.ts';
 import type { Sentences } from '../../../workers/analysis/weak-spots/report/sentences.ts';
+import { describeCells } from '../../../workers/analysis/weak-spots/report/table.ts';
 import type { Selection, Spot } from '../../../workers/service/contract.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -35,6 +36,8 @@ export function SpotRow({ others = [], ...props }: Props & { readonly others?: r
   const isExpanded = expanded === spot.id;
   const isOtherExpanded = others.some(({ id }) => id === expanded);
   const { kind, target, cause } = spot;
+  const { harms, length, condition } = describeCells(spot, sentences.baseline, language);
+  const lines = isExpanded && cause ? [cause.text[language], ...(spot.alone ? condition.slice(-1) : [])] : condition;
   const place: Selection | null =
     kind === 'region' || kind === 'part' ? null : { kind: kind === 'link' ? kind : 'node', id: target };
   const point = (hover: Selection | null) => () => session.store.setState({ hover });
@@ -48,11 +51,20 @@ export function SpotRow({ others = [], ...props }: Props & { readonly others?: r
         onPointerLeave={point(null)}
       >
         <i data-severity={severityOf(spot)} />
-        <b>{sentences.failure(spot)}</b>{' '}
         <b>
-          {sentences.figure(spot)} <small>{sentences.group(spot)}</small>
+          {sentences.failure(spot)} {harms.length > 0 ? <small>{length}</small> : null}
+        </b>{' '}
+        <b>
+          {harms.map(({ who, much }) => (
+            <Fragment key={who + much}>
+              {much} <small>{who}</small>{' '}
+            </Fragment>
+          ))}
         </b>
-        <Icon name={isExpanded ? 'up' : 'down'} /> <span>{cause?.text[language] ?? sentences.effect(spot)}</span>
+        <Icon name={isExpanded ? 'up' : 'down'} />{' '}
+        {(lines.length > 0 ? lines : [sentences.effect(spot)]).map((line) => (
+          <span key={line}>{line} </span>
+        ))}
       </button>
       {isExpanded ? <SpotDetails {...props} /> : null}
       {others.length > 0 && (isExpanded || isOtherExpanded) ? (

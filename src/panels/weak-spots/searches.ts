@@ -138,7 +138,7 @@ export async function saveReport(session: Session, language: Language): Promise<
   const { weakSpots, fixes, capacity = null } = check.getState();
   const spots = weakSpots!.spots.map((spot) => ({ ...spot, ...fixes?.[spot.id] }));
   const page = pageAddress('#').replace(/[?#].*/, '');
-  const options = ['--faults', 'all,partition', ...(isSystem(scenario) ? ['--fixes'] : [])];
+  const options = ['--faults', 'all', ...(isSystem(scenario) ? ['--fixes'] : [])];
   const result = await session.simulator.writeReport(
     { scenario: withPartPositions(scenario, session.store.getState().partPositions) },
     { language, weakSpots: { ...weakSpots!, spots }, capacity, page, options },

@@ -7,7 +7,8 @@ import { describeKnownLimit, describeNeed, introduceNeeds } from '../sweep/repor
 import { formatRate } from '../weak-spots/report/capacity.ts';
 import { severityOf } from '../weak-spots/report/ranking.ts';
 import { isFixable, listRows, type Row } from '../weak-spots/report/rows.ts';
-import type { Language, Sentences } from '../weak-spots/report/sentences.ts';
+import { wordsIn, type Language, type Sentences } from '../weak-spots/report/sentences.ts';
+import { describeCells, tableColumns } from '../weak-spots/report/table.ts';
 import { markup, type Markup } from './markup.ts';
 import type { Text } from './report.ts';
 
@@ -86,27 +87,40 @@ function describeLate(spots: readonly Spot[], text: Text): string | false {
   return text('report.late', { time: [...new Set([limits[0]!, limits.at(-1)!].map(formatTime))].join(' – ') });
 }
 
-export function writeSpots({ spots }: WeakSpots, sentences: Sentences, text: Text, language: Language): Markup {
+export function writeSpots(
+  { baseline, spots }: WeakSpots,
+  sentences: Sentences,
+  text: Text,
+  language: Language,
+): Markup {
   const effect = (spot: Spot): string => sentences.effect({ ...spot, missed: [] });
   const fold = (summary: string, folded: readonly Spot[]) => {
     const items = folded.map((spot) => markup`<li><b>${sentences.failure(spot)}</b> · ${effect(spot)}</li>`);
     return items.length > 0 && markup`<details><summary>${summary}</summary><ul>${items}</ul></details>`;
   };
-  const row = ({ worst, others }: Row): Markup => markup`<tr><th>${sentences.failure(worst)}</th>
-<td class="bar tint${severityOf(worst)}"><i style="width: ${Math.round(100 * worst.failedShare)}%"></i></td>
-<td>${effect(worst)}${worst.cause && markup`<p>${text('report.why', { reason: worst.cause.text[language] })}</p>`}
-${writeFixes(worst, sentences, text, language)}${fold(text('report.spots.others', { count: others.length }), others)}</td></tr>`;
+  const row = ({ worst, others }: Row): Markup => {
+    const { harms, length, condition } = describeCells(worst, baseline, language);
+    const lines = (some: readonly string[]) => some.map((line) => markup`<div>${line || '–'}</div>`);
+    const bar = markup`<i style="width: ${Math.round(100 * worst.failedShare)}%"></i>`;
+    const details = markup`<details><summary>${text('report.spots.details')}</summary><p>${effect(worst)}</p>${worst.cause && markup`<p>${worst.cause.text[language]}</p>`}</details>`;
+    return markup`<tr><th>${sentences.failure(worst)}</th><td>${lines(harms.map(({ who }) => who))}</td>
+<td class="bar tint${severityOf(worst)}">${lines(harms.map(({ much }) => much))}${bar}</td><td>${length}</td>
+<td>${lines(condition)}${writeFixes(worst, sentences, text, language)}${details}${fold(text('report.spots.others', { count: others.length }), others)}</td></tr>`;
+  };
+  const heading = tableColumns.map((column) => markup`<th>${wordsIn(language)(`spots.column.${column}`)}</th>`);
+  const table = (some: readonly Row[]) =>
+    some.length > 0 && markup`<table><thead><tr>${heading}</tr></thead>${some.map(row)}</table>`;
   const rows = listRows(spots);
   const shown = rows.filter((each, at) => at < ROWS_SHOWN || isSerious(each));
-  const smaller = rows.filter((each) => !shown.includes(each)).map(row);
+  const smaller = rows.filter((each) => !shown.includes(each));
   const method = [
     spots.length > 0 ? text('report.spots.count', { count: spots.length }) : sentences.verdict(spots),
     describeLate(spots, text),
     ...sentences.notes(spots),
   ];
   return markup`<section class="spots"><h2>${text('report.spots')}</h2>
-${rows.some(({ worst }) => isFixable(worst) && !worst.fixes) && markup`<p>${text('report.fix.how')}</p>`}<table>${shown.map(row)}</table>
-${smaller.length > 0 && markup`<details><summary>${text('report.spots.more', { count: smaller.length })}</summary><table>${smaller}</table></details>`}
+${rows.some(({ worst }) => isFixable(worst) && !worst.fixes) && markup`<p>${text('report.fix.how')}</p>`}${table(shown)}
+${smaller.length > 0 && markup`<details><summary>${text('report.spots.more', { count: smaller.length })}</summary>${table(smaller)}</details>`}
 ${sentences.folded(spots).map((folded) => fold(...folded))}<p>${method.filter(Boolean).join(' ')}</p></section>`;
 }
 

@@ -19,12 +19,13 @@ th, td { padding: 2px 8px 2px 0; text-align: start; vertical-align: baseline; fo
 th { font-weight: 600; min-width: 5em; }
 tr + tr { border-top: 1px solid #eceef0; }
 tr.marked { background: #fbf4d0; }
-.spots th { width: 16%; }
+.spots th:first-child { width: 17%; }
+.spots thead th { color: #494e58; font-weight: 400; }
+.spots td:not(:last-child) { white-space: nowrap; }
 .worse b { font-weight: 400; }
 .spots th, .spots td { padding-block: 5px; }
 .fix b, ins { color: #11662e; text-decoration: none; }
-td.bar { width: 78px; }
-td.bar i { display: block; min-width: 3px; height: 9px; border-radius: 2px; background: var(--line); }
+td.bar i { display: block; min-width: 3px; height: 5px; margin-top: 2px; border-radius: 2px; background: var(--line); }
 .tint0 { --fill: #fff; --line: #83878f; }
 .tint1 { --fill: #fde4e0; --line: #eda197; }
 .tint2 { --fill: #f5aea4; --line: #e2665a; }

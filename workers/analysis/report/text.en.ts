@@ -25,7 +25,7 @@ export const texts = {
   'report.serious': '{count} serious weak spots. ',
   'report.serious.one': 'One serious weak spot. ',
   'report.serious.none': 'No serious weak spot to fix. ',
-  'report.why': 'Why: {reason}',
+  'report.spots.details': 'Details',
   'report.fix': 'Fix: {title} ({gain}).',
   'report.worse': 'Makes it worse: {title} ({gain}).',
   'report.fix.none': 'No fix was found that helps and harms nothing else.',

@@ -20,7 +20,7 @@ export const texts = {
   'report.serious': '有 {count} 处严重的薄弱点。',
   'report.serious.one': '有 1 处严重的薄弱点。',
   'report.serious.none': '没有需要处理的严重薄弱点。',
-  'report.why': '原因：{reason}',
+  'report.spots.details': '详情',
   'report.fix': '改进方案：{title}（{gain}）。',
   'report.worse': '适得其反：{title}（{gain}）。',
   'report.fix.none': '没有找到既有效又无副作用的改进方案。',

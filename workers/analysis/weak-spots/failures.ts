@@ -9,6 +9,7 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 import { otherEnd, type NodeSpec } from '../../core/model/topology.ts';
 import { isSameSequence } from '../../core/util/counts.ts';
 import { lookUp } from '../../core/util/names.ts';
+import { findPartNode } from '../../io/scenarios/short/part-nodes.ts';
 import { viewsOf } from '../runs/facts.ts';
 import { answerWithErrors, listPartFailures, type Actions } from './system/faults.ts';
 import { findPart, type UnownedFailure } from './system/owners.ts';
@@ -188,7 +189,9 @@ function listPartitions(kernel: Kernel): Listed[] {
 
 export function listFailures(kernel: Kernel, faults: readonly SingleFault[], duration: Nanoseconds): Listed[] {
   const running = kernel.world.nodes.filter(({ up, removed, isPaused }) => up && !removed && !isPaused);
-  const groups = groupNodes(kernel, running);
+  // A control plane is the model's stand-in for an orchestrator, and no node of the design.
+  const written = running.filter(({ spec }) => !findPartNode(spec.id, kernel.setup.scenario)?.isControlPlane);
+  const groups = groupNodes(kernel, written);
   const isTried = (node: NodeRecord): boolean => !isExempt(kernel, node);
   return [
     ...groups

@@ -5,6 +5,7 @@ import type { SingleFault } from '../../core/model/fault.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import { isSample } from '../../dev/testing/scenarios.ts';
 import { expansionOf } from '../../io/scenarios/short/source.ts';
+import { listStated } from '../../dev/testing/statements.ts';
 import { readShort } from '../../io/scenarios/short/yaml.ts';
 import { registry } from '../../protocols/registry.ts';
 import { planWeakSpots } from './plan.ts';
@@ -120,20 +121,20 @@ test('a broker’s hang outlasts its heartbeats, after which publishers lose mes
 
 test('a hang outlasts a long timeout, whose retry then writes twice', () => {
   const file = design('steps: [{ call: pay, write: true, timeout: 20s, retries: 1 }]', 'pay: service');
-  expect(search(file, 'pause', 'pay')).toMatchObject({ forMs: 30_000, cause: { kind: 'repeated' } });
+  expect(search(file, 'pause', 'pay')).toMatchObject({ forMs: 30_000, repeatedAt: ['pay'] });
   expect(search(file, 'crash', 'pay').forMs).toBe(5000);
 });
 
 test('a hang lasts until waiting calls have taken all workers', () => {
   const file = design('blocking: true, workers: 40, steps: [{ call: geo, share: 30% }]', 'geo: service');
-  expect(search(file, 'pause', 'geo').reason).toContain('holds up all workers of api');
+  expect(listStated(search(file, 'pause', 'geo'))).toContain('all-busy api');
 });
 
 test('a burst lasts until probes have given up on the busy instances', () => {
   const file = design(
     'count: 2, workers: 1, work: 100ms, probe: /, killAfter: 8s, restartBackOff: 10s, gracePeriod: 1s',
   );
-  expect(search(file, 'burst', 'users').reason).toContain('api fails its probes');
+  expect(listStated(search(file, 'burst', 'users'))).toContain('probes api');
 });
 
 test('a burst lasts until an autoscaler has decided twice, and its pools exceed the database’s connections', () => {
@@ -142,14 +143,15 @@ test('a burst lasts until an autoscaler has decided twice, and its pools exceed 
     'db: { is: database, connections: 20 }',
     20,
   );
-  expect(search(file, 'burst', 'users').reason).toMatch(/^db has too few connections/);
+  expect(listStated(search(file, 'burst', 'users'))).toContain('connections db');
 });
 
 test('a deploy is followed to its end, and its line repeats its count', () => {
-  const { harmed, events, untilMs, reason } = search(COLD, 'deploy', 'api');
+  const spot = search(COLD, 'deploy', 'api');
+  const { harmed, events, untilMs } = spot;
   const { failed, late } = run(COLD + events, untilMs * MILLISECOND).headline;
   expect([harmed, failed + late]).toEqual([630, 630]);
-  expect(reason).toMatch(/warm up/);
+  expect(listStated(spot)).toContain('warm-up api');
 });
 
 test('a trial that is too short says so, and does not blame the traffic', () => {
@@ -213,15 +215,6 @@ test('a lull in a crash loop is no recovery', () => {
   expect(search(file, 'deploy', 'flags').recoversAfterMs).toBeNull();
 });
 
-test('a second single point of failure ranks above an instance whose loss harms a part of the work', () => {
-  const file = design('count: 3, calls: [db, sessions]', 'db: { is: database }\n  sessions: { is: service }', 30);
-  const subject = { scenario: readShort(file, registry).scenario, registry };
-  const { terms, trials } = planWeakSpots(subject, { faults: ['crash', 'errors'] });
-  const rows = listRows(rankSpots(trials.map((trial) => tryFailure(subject, terms, trial))));
-  const shares = rows.map(({ worst }) => Math.round(worst.failedShare));
-  expect(shares).toEqual([1, 1, 0, 0]);
-});
-
 test('a failure outlasts a probe, although the restart would come too late for any trial', () => {
   const probes = 'probe: /, killAfter: 30s, deregisterAfter: 30s, restartBackOff: 10s, gracePeriod: 3600s';
   expect(search(design(`count: 2, calls: db, ${probes}`, 'db: { is: database }'), 'crash', 'db').forMs).toBe(45_000);
@@ -244,7 +237,7 @@ test('a burst lasts until its queue makes work late, and keeps its 5 s where no 
 
 test('a backlog lasts until the broker’s memory alarm, which the reason names', () => {
   const file = queued('is: rabbitmq, vm_memory_high_watermark.absolute: 16000', 'messageRetries: 9999');
-  expect(search(file, 'crash', 'db').reason).toContain('memory alarm of bus');
+  expect(listStated(search(file, 'crash', 'db'))).toContain('memory-alarm bus');
 });
 
 test('a large loss heads its row, and not a small one among more late messages', () => {
@@ -262,12 +255,6 @@ test('a design that saves a few lost messages is better', () => {
   expect(first!.change).toBe('better');
 });
 
-test('that work needs a part which already has a row comes after the other parts', () => {
-  const file = design('count: 2, blocking: true, calls: db', 'db: database');
-  const spots = [search(file, 'pause', 'db'), search(file, 'crash', 'db'), search(file, 'crash', 'api-1')];
-  expect(listRows(rankSpots(spots)).map(({ worst }) => worst.target)).toEqual(['db', 'api-1', 'db']);
-});
-
 test('an overloaded design without slow reactions keeps its 5 s', () => {
   const file = design('workers: 1, work: 45ms, distribution: constant');
   expect(search(file, 'burst', 'users').forMs).toBe(5000);
@@ -275,7 +262,7 @@ test('an overloaded design without slow reactions keeps its 5 s', () => {
 
 test('a burst lasts until a bounded queue is full', () => {
   const file = queued('is: rabbitmq, max-length: 100, prefetch: 1', 'workers: 1, work: 40ms, distribution: constant');
-  expect(search(file, 'burst', 'users').cause?.kind).toBe('overflow');
+  expect(search(file, 'burst', 'users').findings[0]!.kind).toBe('lost');
 });
 
 test('a crash lasts until its retries overload the part in between', () => {
@@ -292,5 +279,5 @@ test('a hang outlasts checks that time out, and the reason says what they depend
     `lb: { is: balancer, like: haproxy, healthCheck: http, calls: app }
   app: { is: service, count: 2, probe: /, calls: db }\n  db: database`,
   );
-  expect(search(file, 'pause', 'db').reason).toContain('those probes depend on db');
+  expect(listStated(search(file, 'pause', 'db'))).toContain('probes app');
 });

@@ -113,7 +113,8 @@ function measureBaseline(kernel: Kernel, period: Period, { headline }: WorkRepor
   const unit = isJudgedByOutageTime ? 'time' : kernel.folds.subject.unit;
   const work = recorder.read(end);
   const missed = listMissed(kernel, end);
-  return { unit, deadline, writesRepeated, work, offered, delayP99Ms, outage, missed } as const;
+  const conditions = kernel.folds.conditions(kernel.world, end);
+  return { unit, deadline, writesRepeated, conditions, work, offered, delayP99Ms, outage, missed } as const;
 }
 
 function listTrials(
@@ -159,7 +160,11 @@ export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSp
   const failures = listFailures(kernel, faults, duration).map(({ failure }) => withOwners(subject.scenario, failure));
   const settled = forkKernel(kernel);
   const lengths = new TrialLengths(subject, kernel, from, failures);
-  const { deadline, work, writesRepeated, ...found } = measureBaseline(kernel, { from, to: from + duration }, report);
+  const { deadline, work, writesRepeated, conditions, ...found } = measureBaseline(
+    kernel,
+    { from, to: from + duration },
+    report,
+  );
   const eventsUsually = kernel.world.event - settled.world.event;
   const timeUsually = kernel.world.time - from;
   if (!found.outage && failures.length === 0) throw fileError('weak-spots.nothing-to-try', { faults: [...faults] });
@@ -174,5 +179,5 @@ export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSp
   const trials = listTrials(settled, faults, found.outage ? [] : lengths.choose(method, duration, deadline), from);
   const meanExtraDuration = trials.reduce((sum, trial) => sum + (trial.duration - duration) / trials.length, 0);
   const eventsPerTrial = Math.round(eventsUsually * (1 + meanExtraDuration / timeUsually));
-  return { terms: { baseline, work, deadline, writesRepeated }, trials, eventsPerTrial };
+  return { terms: { baseline, work, deadline, writesRepeated, conditions }, trials, eventsPerTrial };
 }

@@ -2,6 +2,7 @@
 import type { Finding, RunRecord } from '../../core/contract/effect.ts';
 import type { Spot, FailureTrial, TrialTerms } from '../../core/contract/weak-spots.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
+import { addedConditions } from '../../core/model/condition.ts';
 import { parseExpectation } from '../../core/model/expectation.ts';
 import { shareFields, type RunOutage, type WorkReport } from '../../core/model/headline.ts';
 import type { Violation } from '../../core/model/invariant.ts';
@@ -9,11 +10,13 @@ import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts'
 import { sumOutages } from '../../core/model/work/outages.ts';
 import { writeEventsLine } from '../../io/scenarios/short/events-line.ts';
 import type { Writes } from '../../protocols/systems/service/measuring/repeated-writes.ts';
+import { listParts } from '../../protocols/systems/service/load/parts.ts';
 import { getOrInsert } from '../../core/util/map.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { readFigures, type Figures } from '../figures.ts';
 import {
   badShareOf,
+  countHarmedUnits,
   countUnits,
   findEffect,
   findGroup,
@@ -21,15 +24,18 @@ import {
   isSameGroup,
   isUnserved,
 } from '../runs/effect/effect.ts';
+import { splitByPart } from '../runs/alone.ts';
 import { WorkRecorder, type Period } from '../runs/recorder.ts';
 import { CALM, findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
 import { countBad } from '../../core/model/work/counts.ts';
 import { forkKernel, type Runnable } from '../runs/run.ts';
 import { DURATION_STEP, listMissed, readMetric, runPeriod, runUntil, startKernel } from './period.ts';
 import { costOf, failedShareOf, findMostHarmed } from './report/shares.ts';
-import { explainHarm } from './system/cause.ts';
+import { describeCause, listLongest, repeatsFailure } from './cause.ts';
+import { severityOf } from './report/ranking.ts';
+import type { TrialState } from './system/counters.ts';
 import { countPendingInstances, withSpareNodes } from './system/faults.ts';
-import { findSaturated, observe } from './system/observation.ts';
+import { findSaturated, listStretches, observe } from './system/observation.ts';
 
 /** An outage is watched for this long after the repair, beyond the protocols' own timeouts, */
 const PATIENCE = 30 * SECOND;
@@ -38,7 +44,7 @@ const PATIENCE_MAX = 120 * SECOND;
 const FEW_EVENTS = 20_000;
 
 /** What happens without a failure, in the time of one. */
-export type Usual = Pick<TrialTerms, 'work' | 'writesRepeated'> & {
+export type Usual = Pick<TrialTerms, 'work' | 'writesRepeated' | 'conditions'> & {
   readonly delayP99Ms: number | null;
   readonly outage: Nanoseconds;
 };
@@ -86,7 +92,7 @@ export function measureUsual(subject: Runnable, terms: TrialTerms, trial: Failur
     const { recorder, ...found } = runPeriod(kernel, period, terms.deadline);
     const end = period.to + terms.deadline;
     const outage = sumOutages(runUntil(kernel, end).outages, period.from, end);
-    return { ...found, work: recorder.read(end), outage };
+    return { ...found, work: recorder.read(end), conditions: kernel.folds.conditions(kernel.world, end), outage };
   });
 }
 
@@ -210,13 +216,10 @@ function listDoubts({ reactsAfterMs }: FailureTrial, saturated: string | undefin
   return { ...(reactsAfterMs && { reactsAfterMs }), ...(saturated && { saturated }) };
 }
 
-/** @throws InputError where the run halts */
-export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureTrial, known?: Usual): Spot {
+/** Runs a trial until it has recovered. @param kernel paused just before the failure */
+function measureHarm(kernel: Kernel, terms: TrialTerms, trial: FailureTrial, usual: Usual, period: Period) {
   const { unit, fromMs, forMs } = terms.baseline;
   const { duration } = trial;
-  const period = { from: fromMs * MILLISECOND, to: fromMs * MILLISECOND + duration };
-  const kernel = fork(settle(subject, trial, period.from), trial.interventions);
-  const usual = known ?? measureUsual(subject, terms, trial);
   const whole = new WorkRecorder(kernel, { from: period.from, to: Infinity });
   const early = new WorkRecorder(kernel, { ...period, to: (fromMs + forMs) * MILLISECOND });
   const observations = [observe(kernel, period.from)];
@@ -245,12 +248,11 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
   const loss = findFirstSince(kernel.world.losses, period.from);
   const failure = { ...trial.failure, writesRepeated, ...(writesRepeated > 0 && { repeatedAt: writes.parts }), loss };
   const doubts = listDoubts(trial, findSaturated(observations, failure));
-  const cause = explainHarm(failure, [...harms, ...costly], observations, kernel.worldView);
-  return {
+  const spot: Spot = {
     ...failure,
-    cause,
-    reason: cause?.text.en ?? null,
-    seed: subject.scenario.seed,
+    cause: null,
+    reason: null,
+    seed: kernel.setup.seed,
     findings,
     tested: harms.length > 0 || (isExercised && Object.keys(doubts).length === 0),
     forMs: duration / MILLISECOND,
@@ -269,6 +271,64 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
     groups: [...new Set(outages.flatMap(({ groups }) => groups))],
     ...judgeExpectations(kernel, terms, until, ownFindings, missedAtRepair),
     violation: findFirstSince(kernel.world.violations, period.from),
-    events: writeEventsLine(trial.interventions, subject.registry, trial.updated),
+    events: writeEventsLine(trial.interventions, kernel.setup.registry, trial.updated),
+  };
+  return { spot, stretches: listStretches(observations), until };
+}
+
+/** Runs each part's share of a failure by itself. @returns nothing unless the failure hits several parts */
+function tryAlone(
+  subject: Runnable,
+  terms: TrialTerms,
+  trial: FailureTrial,
+  usual: Usual,
+  period: Period,
+): Spot['alone'] {
+  const earlier = trial.interventions.filter(({ at }) => at.time < period.from);
+  const shares = splitByPart(trial.interventions.slice(earlier.length), subject.scenario);
+  if (shares.length === 0) return undefined;
+  const end = period.to + terms.deadline;
+  const harms = shares.map(({ part, interventions }) => {
+    const kernel = fork(settle(subject, trial, period.from), [...earlier, ...interventions]);
+    const recorder = new WorkRecorder(kernel, period);
+    runUntil(kernel, end);
+    return { target: part, harmed: countHarmedUnits(findEffect(usual.work, recorder.read(end)).findings) };
+  });
+  return harms.sort((a, b) => b.harmed - a.harmed);
+}
+
+/** `usual`: the run without the failure, if that is known. `skipsAlone`: no part's share is run by itself. */
+type Shortcuts = { readonly usual?: Usual | undefined; readonly skipsAlone?: true };
+
+/** @throws InputError where the run halts */
+export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureTrial, shortcuts: Shortcuts = {}): Spot {
+  const period = {
+    from: terms.baseline.fromMs * MILLISECOND,
+    to: terms.baseline.fromMs * MILLISECOND + trial.duration,
+  };
+  const kernel = fork(settle(subject, trial, period.from), trial.interventions);
+  const usual = shortcuts.usual ?? measureUsual(subject, terms, trial);
+  const { spot, stretches, until } = measureHarm(kernel, terms, trial, usual, period);
+  if (severityOf(spot) === 0) return spot;
+  const alone = shortcuts.skipsAlone ? undefined : tryAlone(subject, terms, trial, usual, period);
+  const { folds, world, worldView } = kernel;
+  const conditions = folds.conditions(world, until);
+  const added = addedConditions(conditions, usual.conditions).filter((each) => !repeatsFailure(each, spot));
+  const system: TrialState | null = stretches && {
+    ...stretches,
+    failure: { ...spot, ...(alone && { alone }) },
+    worldView,
+    parts: listParts(worldView),
+    subject,
+  };
+  const cause = describeCause(listLongest(added, period.from, until), system);
+  return {
+    ...spot,
+    cause,
+    reason: cause?.text.en ?? null,
+    conditions: listLongest(conditions, period.from, until).map(({ kind, part, text, settings, from, to }) => {
+      return { kind, part, text: text.en, settings, from, to };
+    }),
+    ...(alone && { alone }),
   };
 }

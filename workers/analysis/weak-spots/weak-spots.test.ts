@@ -4,9 +4,11 @@ import type { SingleFault } from '../../core/model/fault.ts';
 import type { Invariant } from '../../core/model/invariant.ts';
 import { expandShort } from '../../io/scenarios/short/expand.ts';
 import { registry as builtIn } from '../../protocols/registry.ts';
+import { listStated } from '../../dev/testing/statements.ts';
 import { planWeakSpots } from './plan.ts';
 import { rankSpots } from './report/ranking.ts';
 import { Sentences } from './report/sentences.ts';
+import { describeCells } from './report/table.ts';
 import { tryFailure } from './trial.ts';
 
 function search(file: string, fault: SingleFault, registry = builtIn) {
@@ -138,9 +140,9 @@ parts:
   users: { is: clients, rate: 15/s, calls: api, timeout: 3s }
   api: { is: service, count: { min: 2, max: 8, target: 50%, startup: 3s, period: 5s }, workers: 2, work: 100ms, pool: 10, calls: db }
   db: { is: database, connections: 30, work: 5ms }`;
-  const { recoversAfterMs, reason } = search(pools, 'burst').spot('users');
-  expect(recoversAfterMs).toBeNull();
-  expect(reason).toContain('pools hold all connections of db');
+  const spot = search(pools, 'burst').spot('users');
+  expect(spot.recoversAfterMs).toBeNull();
+  expect(listStated(spot)).toContain('connections db');
 });
 
 test('a violated invariant is reported, and ranks first', () => {
@@ -210,6 +212,6 @@ test('the card of clients has their own share, and not that of one endpoint', ()
     'crash',
   );
   const crash = spot('ledger');
-  expect([sentences.figure(crash), sentences.group(crash)]).toEqual(['100% fail', 'front/lend']);
+  expect(describeCells(crash, sentences.baseline, 'en').harms[0]).toEqual({ who: 'front/lend', much: '100% fail' });
   expect(sentences.figure(crash, crash.cause!.path[0])).toMatch(/^2\d% fail$/);
 });

@@ -103,7 +103,7 @@ test('a weak spot and its fix speak of the same group', async () => {
   };
   const file = temporaryFile('shop.yaml', JSON.stringify({ parts, accept: ['site'] }));
   const { out } = await say(['weak-spots', file, '--faults', 'crash', '--fixes']);
-  expect(out).toMatch(/: (\d+%) of requests from buyers fail.*Fix: [^\n]*: \1 → 0% of requests from buyers/s);
+  expect(out).toMatch(/ buyers +(\d+%) fail.*Fix: [^\n]*: \1 → 0% of requests from buyers/s);
 });
 
 test('run has a group for a consumer whose messages never reach the broker', async () => {

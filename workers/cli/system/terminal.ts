@@ -62,7 +62,7 @@ export function escaping(terminal: Terminal): Terminal {
 }
 
 /** A text's width in a terminal: East Asian characters take two columns (UAX 11), combining marks none. */
-function width(text: string): number {
+export function width(text: string): number {
   // Nearly every text is plain, and a large network has millions of them.
   if (/^[ -~]*$/.test(text)) return text.length;
   let columns = 0;

@@ -1,4 +1,5 @@
 /** Weak spots: each single failure is tried on the settled run, and compared with the run without it. */
+import type { ConditionPeriod } from '../model/condition.ts';
 import type { HeadlineUnit } from '../model/headline.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
 import type { Nanoseconds } from '../model/time.ts';
@@ -60,6 +61,7 @@ export type TrialTerms = {
   /** The work during the time of the failure, in the run without any. */
   readonly work: RunRecord;
   readonly writesRepeated: number;
+  readonly conditions: readonly ConditionPeriod[];
   /** The work of a design that this one is compared with, for its deadlines. */
   readonly otherWork?: RunRecord;
   /** The longest time that a unit may wait before it is overdue. */
@@ -88,18 +90,24 @@ export type WeakSpotPlan = {
   readonly eventsPerTrial: number;
 };
 
-/** How the harm of a failure reaches the users of a system. */
+/** A condition, a counter or a setting, as a phrase. `kind` is the condition's, or a name such as `no-timeout`. */
+export type Statement = { readonly kind: string; readonly part: string; readonly text: InEachLanguage };
+
+/** What a trial shows beside its harm. */
 export type Cause = {
+  /** All `statements`, as sentences. */
   readonly text: InEachLanguage;
+  /** The conditions that the run without the failure lacks come first. The results of 1.2.0 lack this. */
+  readonly statements?: readonly Statement[];
   /** Two or three words for the end of the path, such as `no timeout`. */
   readonly label: InEachLanguage;
-  /** The kind of weakness, such as `retries`. The results of 1.1.0 lack it. */
+  /** That of the first statement. The results of 1.1.0 lack it. */
   readonly kind?: string;
   /** The parts from those who suffer to where their requests wait or fail. */
   readonly path: readonly string[];
   /** The part at which requests queue, and how many times more it gets than it serves. */
   readonly overload: { readonly part: string; readonly factor: number } | null;
-  /** A time at which a request or message has failed there. */
+  /** A time at which a request or message has failed, where most have. */
   readonly failedAt?: Nanoseconds;
 };
 
@@ -126,9 +134,15 @@ export type Fixes = {
 };
 
 export type Spot = Failure & {
-  /** Null without harm, outside a system, and where no cause stands out. `reason` is its text in English. */
+  /** Null without harm, and where there is nothing to state. `reason` is its text in English. */
   readonly cause: Cause | null;
   readonly reason: string | null;
+  /** For each kind and part, the trial's longest condition, even if the run without the failure has it too. */
+  readonly conditions?: readonly (Pick<ConditionPeriod, 'kind' | 'part' | 'settings' | 'from' | 'to'> & {
+    readonly text: string;
+  })[];
+  /** Where a harmful failure hits several parts: the units that each part's share of it harms, the worst first. */
+  readonly alone?: readonly { readonly target: string; readonly harmed: number }[];
   /** Only after a search for fixes. */
   readonly fixes?: Fixes['fixes'];
   readonly rejected?: Fixes['rejected'];

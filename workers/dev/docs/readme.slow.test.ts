@@ -39,9 +39,10 @@ test.each([
   expect(read(page)).toContain(read(example));
 });
 
-test('weak-spots prints the quoted reason and fix', () => {
+test('weak-spots prints the quoted table and fix', () => {
   const quoted = blocksOf('text').find(({ file }) => file === 'README.md')!.text;
-  expect(run('weak-spots')).toContain(quoted);
+  const output = run('weak-spots');
+  for (const paragraph of quoted.split('\n\n')) expect(output).toContain(paragraph);
   expect(chinese).toContain(quoted);
 });
 

@@ -13,7 +13,7 @@ export function gravityOf({ violation, loss, findings, recoversAfterMs }: Spot):
 }
 
 /** The higher failed share: of the whole failure, or of its beginning. A long trial would dilute a short outage. */
-export const peakShareOf = ({ failedShare, earlyShare = 0 }: Spot): number => Math.max(failedShare, earlyShare);
+const peakShareOf = ({ failedShare, earlyShare = 0 }: Spot): number => Math.max(failedShare, earlyShare);
 
 /** The share of the work that is lost if any is, or else the peak share that fails. */
 export const extentOf = (spot: Spot): number => (spot.findings.some(isLoss) ? lostShareOf(spot) : peakShareOf(spot));
@@ -59,12 +59,15 @@ export function rankSpots(spots: readonly Spot[]): Spot[] {
 }
 
 /** The extent by which spots are ranked. A cut link and errors have fewer fixes, so they lose a near tie. */
-export const standingOf = (spot: Spot): number => extentOf(spot) * (['cut', 'errors'].includes(spot.fault) ? 0.9 : 1);
+const standingOf = (spot: Spot): number => extentOf(spot) * (['cut', 'errors'].includes(spot.fault) ? 0.9 : 1);
 
-/** The spot that stands for several. */
-export function findWorst(ranked: readonly Spot[]): Spot | undefined {
-  return sortOut(ranked).harmful.sort((a, b) => gravityOf(b) - gravityOf(a) || standingOf(b) - standingOf(a))[0];
+/** The harmful spots that are not accepted. */
+export function listWorstFirst(ranked: readonly Spot[]): Spot[] {
+  return sortOut(ranked).harmful.sort((a, b) => gravityOf(b) - gravityOf(a) || standingOf(b) - standingOf(a));
 }
+
+/** The spot that represents several. */
+export const findWorst = (ranked: readonly Spot[]): Spot | undefined => listWorstFirst(ranked)[0];
 
 /** The worst failure of any of these nodes or links, or of their equivalents. */
 export function findWorstAt(ranked: readonly Spot[], kind: 'node' | 'link', ids: readonly string[]): Spot | undefined {

@@ -22,7 +22,7 @@ export const wordsIn = (language: Language) => translator<keyof typeof en>({ en,
 const AT_ONCE_MS = 500;
 
 /** What the share of `costOf` consists of: failed, late or missing work, or a mix of these. */
-function nameCost(finding: Finding) {
+export function nameCost(finding: Finding) {
   const { without, with: changed } = finding;
   if (riseOf(finding) === 0) return 'missing';
   if (formatShare(riseOf(finding)) !== formatShare(costOf(finding))) return 'harmed';
@@ -33,16 +33,16 @@ function nameCost(finding: Finding) {
 export class Sentences {
   readonly #text;
   readonly #language: Language;
-  readonly #baseline: Baseline;
+  readonly baseline: Baseline;
 
   constructor(baseline: Baseline, language: Language) {
     this.#text = wordsIn(language);
     this.#language = language;
-    this.#baseline = baseline;
+    this.baseline = baseline;
   }
 
   get #unit(): string {
-    const { unit } = this.#baseline;
+    const { unit } = this.baseline;
     return unit === 'time' ? '' : nameUnit(unit)[this.#language];
   }
 
@@ -70,7 +70,7 @@ export class Sentences {
   }
 
   #work(spot: Spot): string[] {
-    const [{ findings, failedShare, addedDelayMs }, { unit, forMs }] = [spot, this.#baseline];
+    const [{ findings, failedShare, addedDelayMs }, { unit, forMs }] = [spot, this.baseline];
     if (findings.length === 0 && failedShare > 0) {
       const slots = { time: formatTime(failedShare * forMs), share: formatShare(failedShare), unit: this.#unit };
       return [this.#text(unit === 'time' ? 'spots.effect.time' : 'spots.effect.failed', slots)];
@@ -108,12 +108,12 @@ export class Sentences {
   }
 
   /** How long after the repair the run was watched. */
-  #watched({ untilMs, forMs = this.#baseline.forMs }: Spot): string {
-    return formatFigure('Ms', untilMs - this.#baseline.fromMs - forMs);
+  #watched({ untilMs, forMs = this.baseline.forMs }: Spot): string {
+    return formatFigure('Ms', untilMs - this.baseline.fromMs - forMs);
   }
 
   /** `470 requests harmed in all, with 18 s of outage` */
-  #extent({ harmed: count, findings, outageMs, failedShare, forMs = this.#baseline.forMs }: Spot): string[] {
+  #extent({ harmed: count, findings, outageMs, failedShare, forMs = this.baseline.forMs }: Spot): string[] {
     const most = findMostHarmed(findings);
     if (!most || !count || failedShare === 0) return [];
     const slots = {
@@ -124,7 +124,7 @@ export class Sentences {
     };
     return [
       this.#text(outageMs > 0 ? 'spots.effect.extent' : 'spots.effect.scattered', slots),
-      ...(forMs > this.#baseline.forMs ? [this.#text('spots.effect.length', slots)] : []),
+      ...(forMs > this.baseline.forMs ? [this.#text('spots.effect.length', slots)] : []),
     ];
   }
 
@@ -163,7 +163,7 @@ export class Sentences {
 
   /** `92% of requests fail; recovers 2 s after the repair` */
   effect(spot: Spot): string {
-    const missed = spot.missed.filter((each) => !this.#baseline.missed.includes(each));
+    const missed = spot.missed.filter((each) => !this.baseline.missed.includes(each));
     const parts = [
       ...this.#effects(spot),
       ...this.#extent(spot),
@@ -179,19 +179,13 @@ export class Sentences {
    */
   figure(spot: Spot, part?: string): string {
     const { failedShare, addedDelayMs } = spot;
-    const { unit, forMs } = this.#baseline;
+    const { unit, forMs } = this.baseline;
     if (unit === 'time' && failedShare > 0) return formatTime(failedShare * forMs);
     if (addedDelayMs > 0 && failedShare < 0.01) return `p99 +${formatTime(addedDelayMs)}`;
     const told = findCost(spot, part) ?? findCost(spot);
     const fate = told ? nameCost(told) : 'failed';
     const share = formatShare(told ? costOf(told) : failedShare);
     return failedShare > 0 ? this.#text(`spots.figure.${fate}`, { share }) : '';
-  }
-
-  /** The group that a spot's `figure` is of; empty if the run has no other. */
-  group(spot: Spot): string {
-    const name = findCost(spot)?.group.name ?? '';
-    return spot.findings.some(({ group }) => group.name !== name) ? name : '';
   }
 
   /** `92% → 0%`, with the lost work and the recovery where those change. */
@@ -217,7 +211,7 @@ export class Sentences {
 
   /** The result in one sentence. */
   verdict(spots: WeakSpots['spots']): string {
-    const [text, { outage }] = [this.#text, this.#baseline];
+    const [text, { outage }] = [this.#text, this.baseline];
     if (outage) {
       const state = text(`spots.state.${outage.state}`);
       return text(outage.bottleneck ? 'spots.verdict.bottleneck' : 'spots.verdict.outage', {
@@ -251,7 +245,7 @@ export class Sentences {
 
   /** Notes on the method, and caveats about the result. */
   notes(spots: WeakSpots['spots']): string[] {
-    const [text, { unit, fromMs, forMs, offered, eventsLeftOut, missed, outage }] = [this.#text, this.#baseline];
+    const [text, { unit, fromMs, forMs, offered, eventsLeftOut, missed, outage }] = [this.#text, this.baseline];
     const longest = Math.max(...spots.map((spot) => spot.forMs ?? 0));
     const method = [
       text('spots.note.method', { from: formatFigure('Ms', fromMs), duration: formatFigure('Ms', forMs) }),
@@ -263,8 +257,8 @@ export class Sentences {
     return [
       ...(outage ? [] : method),
       sortOut(spots).untested.length > 0 && text('spots.note.untested'),
-      this.#baseline.isWarmed && text('spots.note.warm'),
-      this.#baseline.isLoadExtended && text('spots.note.load'),
+      this.baseline.isWarmed && text('spots.note.warm'),
+      this.baseline.isLoadExtended && text('spots.note.load'),
       eventsLeftOut > 0 && text('spots.note.events'),
       missed.length > 0 && text('spots.note.missed', { missed: missed.join(', ') }),
     ].filter((note) => note !== false);

@@ -1,7 +1,7 @@
 /** The share of the work that a failure costs, from the findings about its groups. */
 import type { Finding } from '../../../core/contract/effect.ts';
 import type { Spot } from '../../../core/contract/weak-spots.ts';
-import { countBad, countDelayed } from '../../../core/model/work/counts.ts';
+import { countBad } from '../../../core/model/work/counts.ts';
 import { maxBy } from '../../../core/util/list.ts';
 import { badShareOf, isSameGroup, isUnawaited, isUnserved, missingShare } from '../../runs/effect/effect.ts';
 
@@ -58,7 +58,7 @@ export const findMostHarmed = (findings: readonly Finding[]): Finding | undefine
   maxBy(listTold({ findings }), (finding) => countBad(finding.with));
 
 /** The rise in the share of work that is lost. Nobody handles a dead letter, so it counts as lost. */
-function lossOf(finding: Finding): number {
+export function lossOf(finding: Finding): number {
   const { group, without, with: changed } = finding;
   if (!isUnawaited(group) || !(isUnserved(finding) || riseOf(finding) > 0)) return 0;
   return changed.failed / changed.judged - without.failed / Math.max(1, without.judged);
@@ -68,9 +68,9 @@ function lossOf(finding: Finding): number {
 export const isLoss = (finding: Finding): boolean =>
   isUnserved(finding) && (finding.group.hasDeadLetters ? lossOf(finding) > 0 : finding.kind === 'lost');
 
-/** Whether the harm is failures alone, however few. */
-export const onlyFails = ({ without, with: now }: Finding): boolean =>
-  now.failed > without.failed && countDelayed(now) === 0;
+export function listHarmingAlone({ alone = [] }: Pick<Spot, 'alone'>): string[] {
+  return alone.flatMap(({ target, harmed }) => (harmed > 0 ? target : []));
+}
 
 export const lostShareOf = ({ findings }: Spot): number => Math.max(0, ...findings.map(lossOf));
 

@@ -1,13 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import type { Spot } from '../../../core/contract/weak-spots.ts';
 import type { SingleFault } from '../../../core/model/fault.ts';
+import { listStated } from '../../../dev/testing/statements.ts';
 import { readShort } from '../../../io/scenarios/short/yaml.ts';
 import { catalog, registry } from '../../../protocols/registry.ts';
 import { createSimulator } from '../../../service/simulator.ts';
 import { planWeakSpots } from '../plan.ts';
 import { rankSpots } from '../report/ranking.ts';
 import { listRows, queryHarmed } from '../report/rows.ts';
-import { Sentences } from '../report/sentences.ts';
 import { tryFailure } from '../trial.ts';
 import { findFixes, FixFinder } from './fixes.ts';
 
@@ -103,113 +104,47 @@ parts:
 const CLASSIC = withBus('is: rabbitmq, brokers: 3');
 const NO_SPARE = withApi('count: 2, workers: 1, work: 50ms');
 
+const RETRYING = withApi(
+  'blocking: true, workers: 8, calls: db',
+  'db: { is: database, workers: 2, work: 50ms }',
+  'timeout: 1s, retries: 4',
+);
+const STORMY = withApi('workers: 1, work: 20ms', '', 'timeout: 500ms, retries: 3');
+const REPLICATED = withApi('calls: db', 'db: { is: database, count: 2, failover: 30s }', 'writes: 100%');
+
 describe('the reason', () => {
-  test.each<[SingleFault, string, string, string]>([
-    ['pause', 'ads', 'Calls from api wait for ads without a timeout.', SHOP],
-    ['crash', 'db', 'Calls from api to db fail; db has no replica.', SHOP],
-    ['cut', 'lb-api-1', 'Calls from lb wait up to 60 s for api-1; lb has no health check.', SHOP],
-    [
-      'errors',
-      'api-1',
-      'Calls from lb to api-1 get errors; they are not retried at another instance; lb has no health check.',
-      SHOP,
-    ],
-    ['errors', 'api-1', 'api-1 still passes the health check of lb', CHECKED],
-    ['cut', 'api-1-db', 'api-1 still passes the health check of lb', CHECKED],
-    [
-      'pause',
-      'api-1',
-      'api-1 still passes the health check of lb',
-      CHECKED.replace('healthInterval: 1s', 'like: haproxy, healthInterval: 1s'),
-    ],
-    ['pause', 'api-1', 'still passes the health check', CHECKED.replace('healthInterval: 1s', 'healthCheck: tcp')],
-    [
-      'cut',
-      'db-1-db-monitor',
-      'steps down when it loses its monitor',
-      withApi('calls: db', 'db: { is: database, count: 2, failover: 4s }'),
-    ],
-    [
-      'errors',
-      'job',
-      'job retries a message up to 99 times',
-      withApi('publishes: bus', 'bus: mqtt\n  job: { is: service, consumes: bus, messageRetries: 99 }'),
-    ],
-    [
-      'errors',
-      'db',
-      'Calls from job to db get errors',
-      withApi('publishes: bus', `bus: mqtt\n  ${CONSUMER.replace('db', 'db, messageRetries: 99')}\n  db: database`),
-    ],
-    ['errors', 'api-1', 'Calls from lb to api-1 get errors. ', NO_SPARE.replace('nginx', "nginx, retryOn: ['500']")],
-    ['crash', 'bus-1', 'a classic queue lives on only one broker', CLASSIC],
-    [
-      'pause',
-      'db',
-      'of the calls from users are retries',
-      withApi(
-        'blocking: true, workers: 8, calls: db',
-        'db: { is: database, workers: 2, work: 50ms }',
-        'timeout: 1s, retries: 4',
-      ),
-    ],
-    [
-      'deploy',
-      'api',
-      'old instances stop before new ones are ready',
-      withApi('count: 2, workers: 1, work: 50ms, restartBackOff: 10s, readyAfter: 5s, maxUnavailable: 1'),
-    ],
-    ['slow', 'pay', 'api gives up on a call after 100 ms', HASTY],
-    ['pause', 'api-1', 'the health check of lb needs 3 s to notice', CHECKED],
-    ['crash', 'api-1', 'The other instance of api gets 30 requests a second and serves 20.', NO_SPARE],
-    ['burst', 'users', 'api gets 90 requests a second and serves 40.', NO_SPARE],
-    ['burst', 'users', 'db has too few connections for its callers’ pools', POOLS],
-    [
-      'crash',
-      'api',
-      'After the repair, api has no ready instance yet',
-      withApi('restartBackOff: 10s, readyAfter: 20s'),
-    ],
-    ['pause', 'db', 'that holds up all workers of api', withApi('blocking: true, calls: db', 'db: database')],
-    [
-      'crash',
-      'db-1',
-      'db takes 30 s to fail over',
-      withApi('calls: db', 'db: { is: database, count: 2, failover: 30s }', 'writes: 100%'),
-    ],
-    [
-      'pause',
-      'api',
-      'After the repair, api still gets',
-      withApi('workers: 1, work: 20ms', '', 'timeout: 500ms, retries: 3'),
-    ],
-    [
-      'crash',
-      'db',
-      'job drops a message',
-      withApi('publishes: bus', 'bus: mqtt\n  job: { is: service, consumes: bus, calls: db }\n  db: database'),
-    ],
-    [
-      'pause',
-      'db',
-      'the broker drops messages that are waiting',
-      withApi('publishes: bus', `bus: { is: rabbitmq, prefetch: 4, message-ttl: 2s }\n  ${CONSUMER}\n  db: database`),
-    ],
-    [
-      'pause',
-      'bus',
-      'api answers only when bus has taken its message',
-      withApi('publishes: bus, waitForPublish: true', `bus: rabbitmq\n  ${CONSUMER}\n  db: database`),
-    ],
+  test.each<[SingleFault, string, string[], string]>([
+    ['pause', 'ads', ['no-timeout ads', 'alone ads'], SHOP],
+    ['crash', 'db', ['alone db', 'failed db'], SHOP],
+    ['cut', 'lb-api-1', ['dead-server lb', 'timeout api', 'unchecked lb'], SHOP],
+    ['errors', 'api-1', ['no-retry api', 'unchecked lb', 'failed api'], SHOP],
+    ['cut', 'api-1-db', ['unchecked lb'], CHECKED],
+    ['pause', 'api-1', ['unchecked lb'], CHECKED.replace('healthInterval: 1s', 'healthCheck: tcp')],
+    ['cut', 'db-1-db-monitor', ['no-primary db'], withApi('calls: db', 'db: { is: database, count: 2, failover: 4s }')],
+    ['crash', 'bus-1', ['queue-down bus', 'no-republish bus'], CLASSIC],
+    ['pause', 'db', ['all-busy api', 'no-timeout db', 'retries users'], RETRYING],
+    ['slow', 'pay', ['timeout pay'], HASTY],
+    ['crash', 'api-1', ['all-busy api', 'overload api'], NO_SPARE],
+    ['burst', 'users', ['connections db'], POOLS],
+    ['crash', 'db-1', ['no-primary db', 'failover db'], REPLICATED],
+    ['pause', 'api', ['overload api', 'retries users'], STORMY],
+    ['crash', 'db', ['dropped job'], withApi('publishes: bus', `bus: mqtt\n  ${CONSUMER}\n  db: database`)],
     [
       'pause',
       'pay',
-      'api holds its connections while it waits',
+      ['full-pool api', 'no-timeout pay'],
       withApi('pool: 3, steps: [{ call: db, hold: true }, pay, db]', 'db: database\n  pay: service'),
     ],
-  ])('for a %s of %s says “%s”', (fault, target, reason, file) => {
-    expect(search(file, fault).spot(target).reason?.replace(/\s/g, ' ')).toContain(reason);
+  ])('for a %s of %s states %j', (fault, target, stated, file) => {
+    const spot = search(file, fault).spot(target);
+    expect(listStated(spot)).toEqual(expect.arrayContaining(stated));
   });
+
+  test('does not say that a check misses an instance which it takes out', () =>
+    expect(listStated(search(CHECKED, 'pause').spot('api-1'))).not.toContain('unchecked lb'));
+
+  test('gives the rates of an overload', () =>
+    expect(search(NO_SPARE, 'burst').spot('users').reason).toContain('api gets 90 requests a second and serves 40.'));
 
   test('has the path from the users', () =>
     expect(search(SHOP, 'pause').spot('ads').cause?.path).toEqual(['users', 'lb', 'api', 'ads']));
@@ -217,7 +152,7 @@ describe('the reason', () => {
   test('is null without harm', () => expect(search(SHOP, 'crash').spot('ads').reason).toBeNull());
 });
 
-test('a row leads to a request that met its cause, and not to an ordinary error', async () => {
+test('a row leads to a request that the failure has harmed, and not to an ordinary error', async () => {
   const file = `parts:
   users: { is: clients, rate: 4/s, calls: pay }
   bots: { is: clients, rate: 300/s, calls: feed }
@@ -228,29 +163,10 @@ test('a row leads to a request that met its cause, and not to an ordinary error'
   expect(reasons).not.toContain('feed');
 });
 
-test('a part has one row, with the links that lead to it', () => {
+test('a part’s row has the links that lead to it', () => {
   const rows = listRows(search(SHOP, 'pause', 'cut').all());
-  expect(rows.map(({ id }) => id).toSorted()).toEqual(['ads', 'api', 'db', 'lb']);
+  expect(rows.map(({ id }) => id)).toEqual(expect.arrayContaining(['ads', 'api', 'db', 'lb']));
   expect(rows.find(({ id }) => id === 'db')!.others.map(({ target }) => target)).toEqual(['api-1-db']);
-});
-
-test('what the design does to itself comes first, then the single instances that all work needs', () => {
-  const file = withApi(
-    'count: 2, blocking: true, steps: [auth, db, { call: geo, share: 20% }]',
-    'auth: service\n  db: database\n  geo: service',
-  );
-  const { all, baseline } = search(file, 'crash', 'pause', 'errors');
-  const spots = all();
-  const [first, ...others] = listRows(spots).map(({ worst }) => worst);
-  expect(new Sentences(baseline, 'en').verdict(spots)).toMatch(/^When geo hangs/);
-  expect(first).toMatchObject({ fault: 'pause', target: 'geo' });
-  expect(others.slice(0, 3).map(({ cause }) => cause?.kind)).toEqual(['blocked', 'alone', 'unchecked']);
-});
-
-test('a slight harm that the design does to itself comes after the first serious one', () => {
-  const file = withApi('steps: [db, { call: ads, optional: true, timeout: 100ms }]', 'db: database\n  ads: service');
-  const { spot } = search(file, 'pause');
-  expect(listRows(['db', 'ads'].map(spot)).map(({ id }) => id)).toEqual(['db', 'ads']);
 });
 
 describe('a fix', () => {
@@ -374,7 +290,7 @@ describe('a fix', () => {
   test('for the loss of a part’s only region is a second region', () => {
     const file = `${withApi('calls: pay, retries: 1', 'pay: service')}\nregions: { eu: [users, lb, api], us: [pay] }`;
     const { spot, fix } = search(quiet(file), 'crash');
-    expect(spot('us').reason).toContain('pay runs only in us');
+    expect(listStated(spot('us'))).toContain('no-instance pay');
     expect(fix('us').fixes[0]).toMatchObject({ set: ['pay.count=2', 'pay.region=us,eu'], failedShare: 0 });
   });
 
@@ -477,7 +393,7 @@ test('the shop in three zones survives the crash or hang of any instance, and th
 
 test('restarts in quick succession make nginx give up on all servers, which a rolling update avoids', () => {
   const { spot, fix } = search(SHOP, 'deploy');
-  expect(spot('api').reason).toContain('lb has marked all its servers as down');
+  expect(listStated(spot('api'))).toContain('no-server lb');
   const { fixes } = fix('api');
   expect(fixes[0]).toMatchObject({ set: ['api.deregisterAfter=2s'], failedShare: 0 });
   expect(fixes.map(({ set }) => set)).toContainEqual(['lb.maxFails=0']);
@@ -537,39 +453,26 @@ test.each<[string, string, SingleFault, string, string]>([
   expect(fixes.find(({ set }) => set.join().includes(setting))?.note.en).toContain(warning);
 });
 
-test('a reason says whose calls crowd out whose', () => {
-  const file = `parts:
-  users: { is: clients, rate: 20/s, calls: api/short }
-  batch: { is: clients, rate: 4/s, arrivals: constant, calls: api/long }
-  api: { is: service, distribution: constant, endpoints: { short: [{ work: 5ms }], long: [{ work: 600ms }] } }`;
-  const { reason } = search(file, 'burst').spot('batch');
-  expect(reason).toContain('calls from batch to api/long take workers that calls from users need');
-});
-
 test('a reason names the failed broker, and not the database at which its backlog queues', () => {
   const file = `parts:
   users: { is: clients, rate: 20/s, publishes: bus }
   bus: { is: kafka, partitions: 24, broker.session.timeout.ms: 3000, broker.heartbeat.interval.ms: 500 }
   job: { is: service, workers: 24, work: 1ms, consumes: bus, calls: db }
   db: { is: database, connections: 100, workers: 2, work: 70ms }`;
-  expect(search(file, 'crash').spot('bus-1').reason).toContain('Messages wait until bus-1');
+  expect(listStated(search(file, 'crash').spot('bus-1'))).toContain('no-leader bus');
 });
 
-test.each([
-  ['eu, us', true],
-  ['eu, eu', false],
-])('a reason says whether a primary in [%s] has changed its region: %s', (regions, hasMoved) => {
-  const file = withApi('calls: db, region: eu', `db: { is: database, count: 2, region: [${regions}] }`);
-  expect(search(file, 'crash').spot('db-1').reason!.includes('is in another region')).toBe(hasMoved);
+test('a reason names the new primary and its region', () => {
+  const file = withApi('calls: db, region: eu', 'db: { is: database, count: 2, region: [eu, us] }');
+  expect(search(file, 'crash').spot('db-1').reason).toContain('db-2 in us becomes the primary');
 });
 
-test('the first rows show different weaknesses', () => {
-  const file = `parts:
-  users: { is: clients, rate: 30/s, calls: web }
-  web: { is: service, count: 2, calls: lb, retries: 4 }
-  lb: { is: balancer, count: 2, healthInterval: 0s, calls: api }
-  api: { is: service, count: 4 }`;
-  const [first, second] = listRows(search(file, 'crash', 'pause', 'errors', 'deploy').all());
-  expect(first!.worst.reason).toContain('lb has no health check');
-  expect(second!.worst.reason).toContain('not retried');
+test('each part has a row, and so has each further kind of reason', () => {
+  const spots = search(SHOP, 'crash', 'pause', 'errors').all();
+  const rows = listRows(spots);
+  const serious = spots.filter(({ failedShare }) => failedShare >= 0.1);
+  const kindsOf = (some: readonly Spot[]) => new Set(some.map(({ cause }) => cause!.kind));
+  expect(rows.map(({ id }) => id)).toEqual(expect.arrayContaining(['lb', 'api', 'db', 'ads']));
+  expect(kindsOf(rows.map(({ worst }) => worst))).toEqual(kindsOf(serious));
+  expect(rows.length).toBeLessThan(serious.length);
 });

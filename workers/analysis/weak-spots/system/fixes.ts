@@ -74,7 +74,14 @@ class Search {
     const isLong = trial.duration > this.plan.terms.baseline.forMs * MILLISECOND;
     const owner = isLong && !this.#usual.has(trial.duration) ? this.#original : this;
     const isBrief = owner !== this && recoversAfterMs === null;
-    return tryFailure(this.subject, this.plan.terms, { ...trial, isBrief }, owner.measureUsual(trial.duration));
+    // A gentler update outlasts the original's length, but no repair ends it, and its trial follows it to its last step.
+    const isWatchedToItsEnd = trial.updated !== undefined && trial.isReached;
+    return tryFailure(
+      this.subject,
+      this.plan.terms,
+      { ...trial, isBrief, ...(isWatchedToItsEnd && { reactsAfterMs: 0 }) },
+      { usual: owner.measureUsual(trial.duration), skipsAlone: true },
+    );
   }
 
   /** This design's own run without a failure, by which its trials of that length are judged from now on. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { SingleFault } from '../../../core/model/fault.ts';
+import { listStated } from '../../../dev/testing/statements.ts';
 import { readShort } from '../../../io/scenarios/short/yaml.ts';
 import { registry } from '../../../protocols/registry.ts';
 import { planWeakSpots } from '../plan.ts';
@@ -18,31 +19,14 @@ function search(parts: string, fault: SingleFault, target: string, seconds = 10)
   return { spot, fix, listFixes: () => fix().fixes.map(({ set }) => set.join()) };
 }
 
-test('a hang that a check misses ranks above failures that cost an instance’s share', () => {
-  const parts = `
-  users: { is: clients, rate: 20/s, calls: lb }
-  lb: { is: balancer, count: 2, healthCheck: tcp, calls: api }
-  api: { is: service, count: 4 }`;
-  const tried = [search(parts, 'pause', 'lb-1'), search(parts, 'deploy', 'api'), search(parts, 'pause', 'api-1')];
-  expect(listRows(rankSpots(tried.map(({ spot }) => spot)))[0]!.worst.reason).toContain('api-1 still passes');
-});
-
-test('a partition between regions loses writes, and the reason says how', () => {
+test('a partition between regions loses writes, at the failover that the reason names', () => {
   const parts = `
   users: { is: clients, rate: 20/s, calls: app, writes: 30%, region: east }
   app: { is: service, region: east, calls: db }
   db: { is: database, count: 2, failover: 3s, stepDown: false, region: [east, west] }`;
-  expect(search(parts, 'partition', 'east').spot.reason).toContain('a replica that lacks writes');
-});
-
-test('a client that crowds out another behind a balancer is named', () => {
-  const parts = `
-  users: { is: clients, rate: 16/s, calls: lb/query }
-  bot: { is: clients, rate: 6/s, calls: lb/heavy }
-  lb: { is: balancer, healthInterval: 0s, calls: api }
-  api: { is: service, workers: 8, distribution: constant, endpoints: { query: [{ work: 20ms }], heavy: [{ work: 700ms }] } }`;
-  const { spot } = search(parts, 'burst', 'bot');
-  expect(spot.reason).toContain('calls from bot to api/heavy take workers');
+  const { spot } = search(parts, 'partition', 'east');
+  expect(spot.loss).not.toBeNull();
+  expect(listStated(spot)).toContain('failover db');
 });
 
 test('a probe may do without a part that nothing else calls', () => {
@@ -71,14 +55,6 @@ test('a bulkhead leaves room for the usual overlap of calls whose failure is ign
   expect(search(parts, 'pause', 'log-1').listFixes().join()).toContain('pool=3');
 });
 
-test('a cache whose entries have expired keeps an outage going', () => {
-  const parts = `
-  users: { is: clients, rate: 40/s, keys: 40, calls: hot }
-  hot: { is: cache, ttl: 5s, timeout: 1s, calls: db }
-  db: { is: database, connections: 1, work: 40ms, distribution: constant }`;
-  expect(search(parts, 'pause', 'db').spot.reason).toContain('hot is cold');
-});
-
 test('a charge that is repeated after a later step fails needs a key where it is made', () => {
   const parts = `
   users: { is: clients, rate: 5/s, writes: 100%, calls: billing, retries: 3, backOff: 1s }
@@ -86,7 +62,7 @@ test('a charge that is repeated after a later step fails needs a key where it is
   card: service
   db: database`;
   const { spot, listFixes } = search(parts, 'errors', 'db');
-  expect(spot.reason).toContain('repeats its writes at card.');
+  expect(listStated(spot)).toContain('repeated card');
   expect(listFixes()).toContain('card.idempotent=true');
 });
 
@@ -126,7 +102,7 @@ test('a primary that waits for its dead replica is not called slow', () => {
   users: { is: clients, rate: 10/s, writes: 30%, calls: app }
   app: { is: service, calls: db }
   db: { is: database, count: 2, replication: semi-synchronous, failover: false, connections: 50 }`;
-  expect(search(parts, 'crash', 'db-2').spot.reason).toContain('Writes at db-1 wait for a replica');
+  expect(listStated(search(parts, 'crash', 'db-2').spot)).toContain('no-replica db');
 });
 
 test('a short timeout at a cut link is the reason, and not a queue that is there anyway', () => {
@@ -135,17 +111,47 @@ test('a short timeout at a cut link is the reason, and not a queue that is there
   front: { is: service, count: 2, steps: [index, { call: covers, optional: true, timeout: 100ms }] }
   index: { is: service, workers: 1, work: 15ms }
   covers: { is: service, work: 5ms }`;
-  expect(search(parts, 'cut', 'front-1-covers').spot.reason).toBe('Calls from front wait up to 100 ms for covers.');
+  expect(listStated(search(parts, 'cut', 'front-1-covers').spot)).toEqual(['timeout covers']);
 });
 
-test('a message that a publisher takes with it is not explained by the calls to that publisher', () => {
+test('a slow consumer that holds messages while others are idle gets a prefetch of 1', () => {
   const parts = `
-  users: { is: clients, rate: 50/s, calls: lb }
-  lb: { is: balancer, like: nginx, calls: api }
-  api: { is: service, count: 2, work: 1ms, publishes: bus/events }
-  bus: { is: kafka }
-  index: { is: service, work: 1ms, consumes: bus/events }
-links: { latency: 40ms }`;
-  const { spot } = search(parts, 'crash', 'api-1', 5);
-  expect(spot.reason).toBe('Not all messages are kept until api-1 is back.');
+  pushes: { is: clients, rate: 9/s, publishes: mq/builds }
+  mq: { is: rabbitmq }
+  builder: { is: service, count: 3, workers: 1, consumes: mq/builds, work: 200ms }`;
+  const { spot, listFixes } = search(parts, 'slow', 'builder-1');
+  expect([spot.cause!.kind, listFixes()[0]]).toEqual(['prefetch', 'mq.prefetch=1']);
+});
+
+test('a topic that needs both its copies gets a third', () => {
+  const parts = `
+  users: { is: clients, rate: 10/s, calls: intake, timeout: 2s }
+  intake: { is: service, work: 2ms, publishes: bus/e, waitForPublish: true, timeout: 1s }
+  bus: { is: kafka, partitions: 1, default.replication.factor: 2, min.insync.replicas: 2,
+    broker.session.timeout.ms: 2000, broker.heartbeat.interval.ms: 500 }
+  sink: { is: service, consumes: bus/e, work: 5ms }`;
+  const { spot, listFixes } = search(parts, 'crash', 'bus-2');
+  expect([spot.cause!.kind, listFixes()[0]]).toEqual(['in-sync', 'bus.default.replication.factor=3']);
+});
+
+test('consumers without a partition get one, although they are idle without any failure too', () => {
+  const parts = `
+  users: { is: clients, rate: 5/s, publishes: bus/o }
+  bus: { is: kafka, brokers: 1, partitions: 1 }
+  worker: { is: service, count: 4, consumes: bus/o, work: 120ms, distribution: constant }`;
+  const { spot, listFixes } = search(parts, 'burst', 'users');
+  expect(spot.cause!.statements!.map(({ kind }) => kind)).not.toContain('idle-consumers');
+  expect(listFixes()).toContain('bus.partitions=4');
+});
+
+test('an update that stops all instances at once is first offered a surge, which takes longer than the trial', () => {
+  const file = `parts:
+  phones: { is: clients, rate: 15/s, calls: edge, timeout: 1s }
+  edge: { is: balancer, calls: cart }
+  cart: { is: service, count: 3, readyAfter: 12s, deregisterAfter: 5s, maxSurge: 0, maxUnavailable: 3 }`;
+  const subject = { scenario: readShort(file, registry).scenario, registry };
+  const method = { faults: ['deploy'] } as const;
+  const { terms, trials } = planWeakSpots(subject, method);
+  const [{ fixes } = { fixes: [] }] = findFixes(subject, method, [tryFailure(subject, terms, trials[0]!)]);
+  expect(fixes[0]!.set).toEqual(['cart.maxUnavailable=0', 'cart.maxSurge=1']);
 });

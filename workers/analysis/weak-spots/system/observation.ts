@@ -6,7 +6,6 @@ import { objectIn } from '../../../core/util/json.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId, NodeSpec } from '../../../core/model/topology.ts';
 import { tableKeys, tableValues } from '../../../core/util/table.ts';
-import { locateBacklog } from '../../../protocols/systems/service/load/backlog.ts';
 import {
   firstSnapshot,
   takeSnapshot,
@@ -15,20 +14,12 @@ import {
   type NodeCounts,
   type Snapshot,
 } from '../../../protocols/systems/service/load/counters.ts';
-import { Locator, type RequestSite } from '../../../protocols/systems/service/load/locate.ts';
-import {
-  countInPeriod,
-  listParts,
-  shareOfPeriod,
-  workingInstances,
-} from '../../../protocols/systems/service/load/parts.ts';
+import { Locator } from '../../../protocols/systems/service/load/locate.ts';
+import { countInPeriod, listParts, shareOfPeriod } from '../../../protocols/systems/service/load/parts.ts';
 
 export type Observation = Snapshot & {
-  /** For each consumer, where its messages wait. */
-  readonly backlogs: ReadonlyMap<string, readonly RequestSite[]>;
-  /** The instances at which requests wait for a worker. */
-  readonly full: readonly NodeId[];
-  readonly down: readonly NodeId[];
+  /** For each consumer, the messages that it has yet to handle. */
+  readonly backlogs: ReadonlyMap<string, number>;
   readonly primaries: readonly NodeSpec[];
   readonly standby: readonly NodeId[];
 };
@@ -40,15 +31,28 @@ export function observe({ folds, world, worldView }: Kernel, time: Nanoseconds):
   const fold = folds.systemFold(world);
   if (!fold) return null;
   const locator = new Locator(worldView, time, fold.times);
-  const consumers = listParts(worldView).filter(({ config }) => config.consumes);
+  const consumers = listParts(worldView).flatMap(({ name, config }) => (config.consumes ? name : []));
+  const groups = consumers.length > 0 ? folds.report(world, Math.max(world.time, time - 1))!.groups : [];
   const isPrimary = ({ id }: NodeSpec) => objectIn(worldView.state(id, 'replication'))['role'] === 'primary';
   return {
     ...takeSnapshot(fold.value as Counters, worldView, time),
-    backlogs: new Map(consumers.map((part) => [part.name, locateBacklog(part, locator)])),
-    full: worldView.nodes.filter((node) => workingInstances(worldView, [node]).some(({ waiting }) => waiting.size > 0)),
-    down: worldView.nodes.filter((node) => !worldView.isUp(node)),
+    backlogs: new Map(
+      groups
+        .filter(({ name }) => consumers.includes(name))
+        .map(({ name, pending, overdue }) => [name, pending + overdue]),
+    ),
     primaries: world.nodes.map(({ spec }) => spec).filter(isPrimary),
     standby: listParts(worldView).flatMap(({ nodes }) => nodes.filter((node) => locator.isOnStandby(node))),
+  };
+}
+
+/** @param observations at the failure's start, at its repair, and perhaps at the end. @returns null outside a system */
+export function listStretches([start, repair, end]: readonly (Observation | null)[]) {
+  if (!start || !repair) return null;
+  return {
+    before: { first: firstSnapshot, last: start },
+    during: { first: start, last: repair },
+    after: end ? { first: repair, last: end } : null,
   };
 }
 

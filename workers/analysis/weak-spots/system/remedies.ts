@@ -3,6 +3,7 @@ import type { Spot } from '../../../core/contract/weak-spots.ts';
 import { BUSY, SATURATED } from '../../../core/model/presentation/system.ts';
 import { MILLISECOND, SECOND, writeDuration, type Nanoseconds } from '../../../core/model/time.ts';
 import { objectIn, type JsonObject } from '../../../core/util/json.ts';
+import { lookUp } from '../../../core/util/names.ts';
 import { isBroker } from '../../../protocols/systems/parts/brokers.ts';
 import { listCalls, listServing } from '../../../protocols/systems/parts/calls.ts';
 import {
@@ -19,7 +20,7 @@ import {
 } from '../../../protocols/systems/parts/part.ts';
 import { isSilent } from '../../../protocols/systems/parts/reactions.ts';
 import { formatTime } from '../../runs/effect/words.ts';
-import { lostShareOf } from '../report/shares.ts';
+import { listHarmingAlone, lostShareOf } from '../report/shares.ts';
 import type { HealthyRun } from './healthy-run.ts';
 import type { Clause } from './words.ts';
 
@@ -228,7 +229,7 @@ export function listRisks(design: Design, parts: readonly Part[], remedies: read
     const slots = callSlotsOf([site], site.callee);
     const key = site.hasFallback && !mayWrite(parts, site) ? 'note.without' : 'note.drops';
     if (ignoresFailure(site)) return [{ key, slots }];
-    return site.caller.consumes?.length ? [{ key: 'reason.skips', slots: { part: slots.caller } }] : [];
+    return site.caller.consumes?.length ? [{ key: 'note.skips', slots: { part: slots.caller } }] : [];
   });
   const mayRepeat = (site: Site): boolean =>
     (failing.has(site) || remedies.some(({ retried }) => retried?.name === site.callee.name)) &&
@@ -350,8 +351,8 @@ function moreInstances({ parts, healthy }: Design, part: Part, factor = 1): Reme
   const count = Math.max(present + (is === 'raft' ? 2 : 1), Math.ceil(factor * present));
   const set = max ? { 'count.min': count, ...(count > Number(max) && { 'count.max': count }) } : { count };
   const shortOfPartitions = endsOf(parts, part, 'consumes').filter((broker) => numberOf(broker, 'partitions') < count);
-  const morePartitions = shortOfPartitions.flatMap((each) => prefixed(each.name, { partitions: count }));
-  const settings = [...prefixed(name, set), ...morePartitions];
+  const partitions = shortOfPartitions.flatMap((each) => prefixed(each.name, { partitions: count }));
+  const settings = [...prefixed(name, set), ...partitions];
   const note = shortOfPartitions.length > 0 ? 'note.partitions' : undefined;
   const remedy = remedyOf(max ? 'fix.minimum' : 'fix.instances', { part: name, count }, settings, note)!;
   return { ...remedy, adds: { part: name, factor: count / present } };
@@ -499,24 +500,64 @@ function messageRetries(path: readonly Part[]): Remedy | null {
   return setAtParts(consumers, 'fix.message-retries', { messageRetries: MESSAGE_RETRIES }, 'note.waits');
 }
 
+/** One copy more than a write needs, and at least the usual three. */
+function moreCopies(kafka: Part): Remedy | null {
+  const copies = Math.max(3, numberOf(kafka, 'min.insync.replicas') + 1);
+  const brokers = numberOf(kafka, 'brokers') < copies && { brokers: copies };
+  const isEnough = !brokers && numberOf(kafka, 'default.replication.factor') >= copies;
+  const settings = prefixed(kafka.name, isEnough ? {} : { 'default.replication.factor': copies, ...brokers });
+  return remedyOf('fix.copies', { part: kafka.name, copies }, settings, 'note.brokers');
+}
+
+function morePartitions({ parts }: Design, kafka: Part): Remedy | null {
+  const consumers = parts.filter((part) => endsOf(parts, part, 'consumes').includes(kafka));
+  const partitions = Math.max(0, ...consumers.map((part) => instancesOf(part).length));
+  const isShort = numberOf(kafka, 'partitions') < partitions;
+  return isShort ? setAtParts([kafka], 'fix.set', { partitions }, 'note.repartition') : null;
+}
+
+/** The values that are tried for the settings which a condition names, unless the table of `listRemedies` has some. */
+const BY_SETTING: Record<string, (part: Part, design: Design) => Remedy | null> = {
+  prefetch: (part) =>
+    numberOf(part, 'prefetch') === 1 ? null : setAtParts([part], 'fix.set', { prefetch: 1 }, 'note.prefetch'),
+  'default.replication.factor': moreCopies,
+  partitions: (part, design) => morePartitions(design, part),
+  'max.poll.records': (part) => lowerAtParts([part], 'fix.set', { 'max.poll.records': 10 }),
+};
+
+function listForConditions(design: Design, { conditions = [] }: Spot): Combination[] {
+  return conditions.flatMap(({ part: name, settings }) => {
+    const part = design.parts.find((each) => each.name === name);
+    return part ? settings.map((setting) => [lookUp(BY_SETTING, setting)?.(part, design) ?? null]) : [];
+  });
+}
+
+/** Whether a change sets what one of the trial's conditions names. */
+function mendsCondition(remedies: readonly Remedy[], { conditions = [] }: Spot): boolean {
+  const named = conditions.flatMap(({ part, settings }) => settings.map((setting) => `${part}.${setting}`));
+  return remedies.some(({ set }) => named.some((name) => name in set));
+}
+
 const countsFails = (part: Part): boolean => [settingOf(part, 'maxFails')].flat().some(Boolean);
 
 const when = (applies: boolean, parts: readonly Part[]): readonly Part[] => (applies ? parts : []);
 
-/** Each entry is one change to try, the smallest first. */
+/** Each entry is one change to try, the smallest first, and among equals those that a condition names. */
 export function listRemedies(design: Design, spot: Spot): Remedy[][] {
   const { cause, fault, kind, target } = spot;
   const named = (...some: readonly (string | undefined)[]) => design.parts.filter(({ name }) => some.includes(name));
   const having = (setting: string) => design.parts.filter((part) => settingOf(part, setting));
+  const states = (meant: string): boolean => cause?.statements?.some((each) => each.kind === meant) ?? false;
   const { part: queueing, factor = 1 } = cause?.overload ?? {};
   const isWaiting = isSilent(fault) || fault === 'burst' || queueing !== undefined;
-  const path = named(...(cause?.path ?? spot.parts));
-  const failing = named(spot.parts.at(-1), cause?.path.at(-1));
+  const harming = listHarmingAlone(spot);
+  const path = named(...(cause?.path ?? []), ...spot.parts, ...harming);
+  const failing = named(spot.parts.at(-1), cause?.path.at(-1), ...harming);
   const callees = path.flatMap((part) => endsOf(design.parts, part, 'calls'));
   const entrances = named(target).flatMap((part) => endsOf(design.parts, part, 'calls'));
   // Against calls that fail at once a timeout does nothing.
   const timeoutIfWaiting = (part: Part) => (isWaiting ? timeout(design, part) : null);
-  const isRetried = cause?.kind === 'retries' || queueing !== undefined || Boolean(spot.writesRepeated);
+  const isRetried = states('retries') || queueing !== undefined || Boolean(spot.writesRepeated);
   const dispensable = path.filter((part) => fallback(design, part));
   const redundant = when(kind === 'region' || named(...spot.parts).some(hasSeveral), path.filter(hasSeveral));
   const isLosing = lostShareOf(spot) > 0;
@@ -536,7 +577,7 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
     ],
     'a batch outlasts the poll interval': [
       when(
-        isWaiting || cause?.kind === 'poll',
+        isWaiting,
         path.flatMap((part) => endsOf(design.parts, part, 'consumes')),
       ),
       (part) => [[lowerAtParts([part], 'fix.set', { 'max.poll.records': 10 })]],
@@ -547,7 +588,7 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
     ],
     'calls fail or wait': [failing, (part) => listAt(design, part, timeoutIfWaiting(part))],
     'a balancer marks all its servers as down': [
-      when(isRetried || cause?.kind === 'blocked', path.filter(countsFails)),
+      when(isRetried || states('no-server'), path.filter(countsFails)),
       (part) => [[setAtParts([part], 'fix.set', { maxFails: 0 }, 'note.stays')]],
     ],
     'another instance could answer': [redundant, (part) => [[timeoutIfWaiting(part), retry(design, part)]]],
@@ -586,10 +627,7 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
       ),
       (part) => GROWTH.map((growth) => [moreInstances(design, part, growth)]),
     ],
-    'a region is lost': [
-      when(kind === 'region', named(cause?.path.at(-1))),
-      (part) => listForRegion(design, part, target),
-    ],
+    'a region is lost': [when(kind === 'region', failing), (part) => listForRegion(design, part, target)],
     'writes are made twice': [when(Boolean(spot.writesRepeated), failing), () => [listIdempotent(design, spot)]],
     'probes fail': [
       having('probe'),
@@ -599,8 +637,10 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
       ],
     ],
   };
-  const combinations = Object.values(table)
-    .flatMap(([parts, list]) => parts.flatMap(list))
+  const combinations = [
+    ...listForConditions(design, spot),
+    ...Object.values(table).flatMap(([parts, list]) => parts.flatMap(list)),
+  ]
     // Retries and stricter checks only add to too much load.
     .filter((each) => fault !== 'burst' || !each.some((one) => one?.retried || one?.title.key === 'fix.health-check'))
     .map((each) => each.filter((remedy) => remedy !== null));
@@ -608,5 +648,8 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
   // A slow instance keeps its share of the calls, so more instances alone only dilute it, unless it has a queue.
   const dilutes = ({ adds }: Remedy) =>
     fault === 'slow' && adds?.part === spot.parts[0] && adds?.part !== spot.growingQueue;
-  return [...distinct.values()].filter((each) => !each.every(dilutes)).sort((a, b) => a.length - b.length);
+  const rankOf = (remedies: Remedy[]): number => Number(!mendsCondition(remedies, spot));
+  return [...distinct.values()]
+    .filter((each) => !each.every(dilutes))
+    .sort((a, b) => a.length - b.length || rankOf(a) - rankOf(b));
 }

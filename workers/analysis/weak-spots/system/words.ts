@@ -1,5 +1,5 @@
+import type { Statement } from '../../../core/contract/weak-spots.ts';
 import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
-import type { FAILED_GUARD, OWN_DOING } from '../report/rows.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
 
@@ -12,8 +12,10 @@ export type Clause = {
   readonly slots?: { readonly [name: string]: string | number };
   readonly failure?: InEachLanguage;
   readonly label?: Label;
-  readonly kind?: (typeof OWN_DOING | typeof FAILED_GUARD)[number];
 };
+
+/** A statement about a part, which fills the slot `part`. */
+export type PartClause = Clause & Pick<Statement, 'kind' | 'part'>;
 
 export function inEachLanguage(
   write: (text: ReturnType<typeof translator<Key>>, language: keyof InEachLanguage) => string,

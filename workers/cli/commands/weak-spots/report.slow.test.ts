@@ -93,7 +93,7 @@ accept: [api]
 expect: [reliability >= 99%]`;
   const { html } = await writeReport(system, '--faults', 'pause', '--fixes');
   expect(html).toContain('class="grave">One serious weak spot. When ads hangs');
-  expect(html).toMatch(/Why: .*without a timeout.*Fix: .*% → 0%.*<summary>1 accepted.*<svg/s);
+  expect(html).toMatch(/<td><div>Calls .*without a timeout.*Fix: .*% → 0%.*<summary>1 accepted.*<svg/s);
   expect(html.match(/<path class="lit"/g)).toHaveLength(2);
   const line = unescaped(/<ins>\+(.*?)<\/ins>/.exec(html)![1]!);
   const mended = await writeReport(system.replace(/ {2}api:.*/, line), '--faults', 'pause');

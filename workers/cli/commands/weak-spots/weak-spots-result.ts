@@ -1,17 +1,13 @@
-/** The result of a search for weak spots or of one shard: merging shards, and printing the result. */
+/** The result of a search for weak spots or of one shard, and how shards are merged. */
 import * as v from 'valibot';
 import { rankSpots } from '../../../analysis/weak-spots/report/ranking.ts';
-import { isFixable, listRows, type Row } from '../../../analysis/weak-spots/report/rows.ts';
-import { Sentences } from '../../../analysis/weak-spots/report/sentences.ts';
-import { lostShareOf } from '../../../analysis/weak-spots/report/shares.ts';
 import { findingKinds, groupKinds } from '../../../core/contract/effect.ts';
-import type { Fix, Spot, WeakSpots } from '../../../core/contract/weak-spots.ts';
+import type { WeakSpots } from '../../../core/contract/weak-spots.ts';
 import { allSingleFaults } from '../../../core/model/fault.ts';
 import { headlineUnits } from '../../../core/model/headline.ts';
 import { countOutcomes } from '../../../core/model/work/counts.ts';
 import { outageStates } from '../../../core/model/work/state.ts';
 import { amount, list, name, object, probability, whole } from '../../../io/text/validate.ts';
-import type { Layout } from '../../system/layout.ts';
 import type { Terminal } from '../../system/terminal.ts';
 import { checkFields, mergedShards, readShard, shardFields } from '../shared/shards.ts';
 
@@ -56,9 +52,18 @@ const cause = object({
   text: words,
   label: words,
   kind: v.exactOptional(v.string()),
+  statements: v.exactOptional(list(object({ kind: v.string(), part: v.string(), text: words }), 10_000)),
   path: texts,
   overload: v.nullable(object({ part: name, factor: amount })),
   failedAt: v.exactOptional(amount),
+});
+const condition = object({
+  kind: v.string(),
+  part: v.string(),
+  text: v.string(),
+  settings: texts,
+  from: amount,
+  to: v.nullable(amount),
 });
 const fixFields = {
   text: v.string(),
@@ -84,6 +89,8 @@ const spotSchema = object({
   accepted: v.optional(v.boolean(), false),
   cause: v.optional(v.nullable(cause), null),
   reason: v.optional(v.nullable(v.string()), null),
+  conditions: v.exactOptional(list(condition, 10_000)),
+  alone: v.exactOptional(list(object({ target: v.string(), harmed: whole }), 10_000)),
   seed: whole,
   findings: v.optional(list(finding, 10_000), []),
   tested: v.optional(v.boolean(), true),
@@ -153,66 +160,4 @@ export function mergeWeakSpots(files: readonly string[], terminal: Terminal): We
     tried: all.reduce((sum, { tried }) => sum + tried, 0),
     spots: rankSpots(all.flatMap(({ spots }) => spots)),
   };
-}
-
-const USELESS_SHOWN = 4;
-
-function describeFixes(spot: Spot, sentences: Sentences, { item, code }: Layout): string[] {
-  const { fixes = [], rejected = [] } = spot;
-  const told = (fix: Fix): string => `${fix.text}: ${sentences.gain(spot, fix)}. ${fix.note.en}`.trim();
-  const withVerdict = (meant: string) => rejected.filter(({ verdict }) => verdict === meant);
-  const smallest = withVerdict('no-help').sort((a, b) => a.set.length - b.set.length);
-  const useless = fixes.length === 0 ? smallest.slice(0, USELESS_SHOWN).map(({ text }) => text) : [];
-  const isUntried = spot.fixes && isFixable(spot) && fixes.length + rejected.length === 0;
-  return [
-    ...fixes.flatMap((fix) => [item(`Fix: ${told(fix)}`, 1), code(fix.diff, 'diff', 2)]),
-    ...(isUntried ? [item('No fix was tried.', 1)] : []),
-    ...(useless.length > 0 ? [item(`None of these helps: ${useless.join('; ')}.`, 1)] : []),
-    ...withVerdict('harms')
-      .slice(-1)
-      .map((fix) => item(`Not offered: ${told(fix)}`, 1)),
-    ...withVerdict('worse')
-      .slice(0, 1)
-      .map((fix) => item(`Makes it worse: ${told(fix)}`, 1)),
-  ];
-}
-
-function describeRow({ worst, others }: Row, sentences: Sentences, layout: Layout): string[] {
-  const brief = (each: Spot): string => {
-    const figure = [
-      each.failedShare > 0 && sentences.shares(each),
-      each.failedShare > 0 && lostShareOf(worst) > 0 && lostShareOf(each) === 0 && 'no message is lost',
-      each.writesRepeated && `writes made twice: ${each.writesRepeated}`,
-      ...each.missed.filter((missed) => !worst.missed.includes(missed)).map((missed) => sentences.missed([missed])),
-    ];
-    return `${sentences.failure(each)} (${figure.filter(Boolean).join('; ') || sentences.effect(each)})`;
-  };
-  const details = [
-    ...(worst.reason === null ? [] : [layout.item(`Why: ${worst.reason}`, 1)]),
-    ...describeFixes(worst, sentences, layout),
-    ...(others.length > 0 ? [layout.item(`Also: ${others.map(brief).join(', ')}`, 1)] : []),
-  ];
-  return [layout.item(`${sentences.failure(worst)}: ${sentences.effect(worst)}`, 0), ...details];
-}
-
-export function describeWeakSpots({ baseline, spots, tried, total }: WeakSpotsResult, layout: Layout): string {
-  const sentences = new Sentences(baseline, 'en');
-  const { line, item, code } = layout;
-  const rows = listRows(spots);
-  const repeat = (each: Spot): string => `${each.events}  # --seed ${each.seed} --until ${each.untilMs / 1000}s`;
-  const names = (some: readonly Spot[]): string =>
-    some.map((each) => sentences.failure(each) + (each.tested ? '' : ` (${sentences.effect(each)})`)).join(', ');
-  const foldedLines = sentences.folded(spots).map(([heading, folded]) => item(`${heading}: ${names(folded)}`, 0));
-  const faults = allSingleFaults.filter((fault) => spots.some((spot) => spot.fault === fault));
-  const scope = faults.length > 0 ? [`Faults tried: ${faults.join(', ')}. The page uses --faults all,partition.`] : [];
-  return [
-    line(tried < total ? `Only ${tried} of ${total} failures were tried.` : sentences.verdict(spots)),
-    rows.flatMap((row) => describeRow(row, sentences, layout)).join('') + foldedLines.join(''),
-    [...scope, ...sentences.notes(spots)].map(line).join(''),
-    rows.length > 0 &&
-      line('To see a failure again, put its line in the place of the scenario’s events, and give "run" the options:') +
-        code(rows.flatMap((row) => [row.worst, ...row.others]).map(repeat), 'yaml', 0),
-  ]
-    .filter(Boolean)
-    .join('\n');
 }

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { allSingleFaults } from '../../../core/model/fault.ts';
 import { separates } from '../../testing/separation-oracle.ts';
 import { say, temporaryFile } from '../../testing/terminal.ts';
 import type { WeakSpotsResult } from './weak-spots-result.ts';
@@ -54,7 +55,7 @@ describe('a system', () => {
   test('the events line of each row makes the same run', async () => {
     const design = pair(', timeout: 400ms, requests: 70', ', steps: [{ work: { p50: 20ms, p99: 60ms } }]');
     const { spots, baseline } = await find(design, '--for', '2500ms');
-    const text = (await say(['weak-spots', temporaryFile('design.yaml', design), '--for', '2500ms'])).out;
+    const text = (await say(['weak-spots', temporaryFile('design.yaml', design), '--for', '2500ms', '--verbose'])).out;
     expect(spots).toHaveLength(4);
     for (const { events, failedShare, recoversAfterMs, untilMs, outageMs } of spots) {
       const file = temporaryFile('again.yaml', `${design}${events}\n`);
@@ -175,5 +176,67 @@ test('the balancer that stands for a Kubernetes Service is no weak spot', async 
 
 test('the list names the faults that were tried, and the option that matches the page', async () => {
   const { out } = await say(['weak-spots', temporaryFile('design.yaml', pair())]);
-  expect(out).toContain('Faults tried: crash, pause, slow, cut. The page uses --faults all,partition.');
+  expect(out).toContain('Faults tried: crash, pause, slow, cut. The page uses --faults all.');
+});
+
+const inTwoZones = `
+parts:
+  users: { is: clients, rate: 10/s, calls: lb }
+  lb: { is: balancer, calls: orders, retries: 1 }
+  orders: { is: service, count: 2, region: [a, b], publishes: mq/o }
+  mq: { is: rabbitmq, brokers: 3, region: [a, b], default_queue_type: quorum }
+  mailer: { is: service, count: 2, region: [a, b], consumes: mq/o }
+`;
+
+test('a lost zone has the brokers’ majority as its reason, and the brokers alone do the harm', async () => {
+  const { spot, spots } = await find(inTwoZones, '--faults', 'crash');
+  const { cause, alone } = spot('crash', 'a');
+  expect(cause!.statements![0]).toMatchObject({ kind: 'no-majority', part: 'mq' });
+  expect(alone!.map(({ target, harmed }) => [target, harmed > 0])).toEqual([
+    ['mq', true],
+    ['orders', false],
+    ['mailer', false],
+  ]);
+  expect(spots.filter((each) => each.alone && each.kind !== 'region')).toEqual([]);
+});
+
+test('the table has a row for each part', async () => {
+  const { out } = await say(['weak-spots', temporaryFile('design.yaml', inTwoZones), '--faults', 'crash']);
+  expect(out).toMatchInlineSnapshot(`
+    "When region b is lost, 100% of messages to mailer are dropped.
+
+    failure           harms   how much   how long  condition
+    region b is lost  mailer  100% lost  5.1 s     Publishers do not keep messages to send them to mq again
+                                                   Each part alone harms: mq 48, others 0
+    mq-2 (b) crashes  mailer  100% lost  5 s       Publishers do not keep messages to send them to mq again
+    lb crashes        users   100% fail  5 s       lb has no other instance
+    region a is lost  mailer  96% late   5.6 s     mq: 1 of 3 brokers is up, and 2 are needed
+                                                   Each part alone harms: mq 46, others 0
+
+    Without a row: 6 without a clear difference.
+    --verbose lists every failure, with its whole reason and the line that repeats it.
+    Faults tried: crash. The page uses --faults all.
+    Each failure begins at 3 s and is repaired after 5 s.
+    "
+  `);
+});
+
+test('long names are wrapped to 120 columns, and Markdown has the same rows', async () => {
+  const name = 'payment-authorisation-gateway-for-the-european-storefront';
+  const file = temporaryFile('design.yaml', pair().replaceAll('api', name));
+  const ask = async (...options: string[]) => (await say(['weak-spots', file, '--faults', 'pause', ...options])).out;
+  const lines = (await ask()).split('\n');
+  expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(120);
+  expect(await ask('--format', 'markdown')).toMatch(new RegExp(`^\\| ${name} hangs +\\| users +\\| \\d+% late `, 'm'));
+});
+
+test('all faults include the partition of a region', async () => {
+  const design = `${pair('', ', calls: db')}  db: { is: database, region: far }`;
+  const { spots } = await find(design, '--faults', 'all', '--for', '1s');
+  expect(new Set(spots.map(({ fault }) => fault))).toEqual(new Set(allSingleFaults));
+});
+
+test('no fault hits a control plane or its links, which the file does not have', async () => {
+  const { status, spots } = await find(pair('', ', restartBackOff: 1s'), '--for', '2s');
+  expect([status, new Set(spots.map(({ target }) => target))]).toEqual([0, new Set(['api', 'users-api'])]);
 });

@@ -16,7 +16,7 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { parseDuration } from '../../../core/model/time.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
 import { shown } from '../../../io/text/input-error.ts';
-import { readLayout, type FormatOptions } from '../../system/layout.ts';
+import { narrow, readLayout, type FormatOptions } from '../../system/layout.ts';
 import { CommandError, jsonText } from '../../system/terminal.ts';
 import { loadPrepared, type prepared } from '../shared/prepare.ts';
 import {
@@ -30,7 +30,8 @@ import {
   type SearchOptions,
 } from '../shared/shards.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
-import { describeWeakSpots, mergeWeakSpots, type WeakSpotsResult } from './weak-spots-result.ts';
+import { mergeWeakSpots, type WeakSpotsResult } from './weak-spots-result.ts';
+import { describeWeakSpots } from './weak-spots-text.ts';
 import type { WorkerPool } from '../shared/worker-pool.ts';
 import { describeCheck } from '../shared/gaps.ts';
 import { noEffect } from '../../unused-options.ts';
@@ -44,6 +45,7 @@ export type WeakSpotsOptions = SearchOptions &
     readonly for?: string;
     readonly seeds?: string;
     readonly fixes?: true;
+    readonly verbose?: true;
   };
 
 const SEEDS_MAX = 1000;
@@ -54,9 +56,7 @@ type SeedPlan = WeakSpotPlan & { readonly scenario: Scenario };
 type Job = SeedPlan & { readonly trial: FailureTrial };
 
 function readMethod(options: WeakSpotsOptions): WeakSpotMethod {
-  // `all` leaves out `partition`, so that existing checks with `--faults all` keep their exit status.
-  const all = allSingleFaults.filter((fault) => fault !== 'partition');
-  const names = options.faults.split(',').flatMap((name) => (name.trim() === 'all' ? all : name.trim()));
+  const names = options.faults.split(',').flatMap((name) => (name.trim() === 'all' ? allSingleFaults : name.trim()));
   const unknown = names.find((name) => !allSingleFaults.some((fault) => fault === name));
   if (unknown !== undefined) {
     const args = { unknown: shown(unknown), known: [...allSingleFaults, 'all'] };
@@ -207,11 +207,11 @@ export async function weakSpots(
 ): Promise<number> {
   const { terminal } = context;
   checkScenarioOrMerge(name, options.merge);
-  const layout = readLayout(options);
+  const layout = readLayout(options, narrow);
   const loaded = name === undefined ? null : await loadPrepared(name, options, context);
   const search = loaded && (await planSearch(loaded, options, context));
   const result = search ? await findWeakSpots(search) : mergeWeakSpots(options.merge!, terminal);
-  await terminal.write(options.json ? jsonText(result) : describeWeakSpots(result, layout));
+  await terminal.write(options.json ? jsonText(result) : describeWeakSpots(result, layout, options.verbose ?? false));
   const { shards, shardCount, interrupted } = result;
   if (!loaded && shards.length < shardCount) {
     terminal.fail(`netsplit: Only ${shards.length} of ${shardCount} shares were merged.`);
