@@ -219,7 +219,7 @@ Five of these six models warn that an inner endpoint is off, by up to 35%. In Ho
 Three cases run at once on two cores. Load changes the times, so run nothing else.
 
 A case agrees if one of 12 runs of Netsplit matches all its figures. The runs differ in seed, in the phase of the timers, and in the order in which the consumers start. Where there are faults, they also delay each link by up to 6 ms.
-Netsplit is given each broker's real start-up time, without its wait for the controller. In the last 120 cases, Netsplit first freezes a killed broker for as long as the real one took to die.
+Netsplit is given each broker's real start-up time, without its wait for the controller. A killed broker is a plain \`crash\`.
 
 - **Exactly:** whether any record is lost after its confirmation, fails at the producer with an error, or is never read, read twice or out of order; the exception that ends a consumer; its partitions at the end (only their number, unless the assignor is \`range\`).
 - **Within a fifth or 1.5 s:** the number of such records (1.5 s of publishing), the longest waits until confirmation and reading, and the time in which records wait over 2 s (the outage). Without faults also the median wait, within a fifth or 0.1 s.
@@ -254,7 +254,7 @@ An arrow leads from the figure without the scenario's suggested change to the on
 
 - **A frozen consumer that wakes** reads one fetch or its whole backlog before it learns that it is fenced. Real runs of one case vary in this; Netsplit's might never.
 - **Transactions** follow the protocol before KIP-890, which has different requests, and their coordinator does not wait for its own log. They are shorter than real ones, so a fault leaves one open less often. An open one holds up its readers until \`transaction.timeout.ms\`.
-- **A killed broker's connections** close at once. Real ones took up to 0.2 s, in which a record with \`acks=0\` is lost. Netsplit loses it only if the broker is frozen for that time.
+- **A killed broker's connections** close at once. Real ones took up to 0.2 s, in which a record with \`acks=0\` is lost. That happened in 1 of the 10 recorded kills with \`acks=0\`. To lose such a record in Netsplit, \`pause\` the broker shortly before its \`crash\`.
 - **A producer may reconnect to a former leader** before it hears of the new one, and with \`acks=0\` lose its backlog there. Kafka did so in 4 of 14 runs of one case, and Netsplit does in 33 of 60.
 - **A group whose coordinator cannot write** loses members in an order that depends on races. Who ends with which partition or exception, and what is read twice, may differ: four real runs of one case read 3, 3, 12 and 47 records twice.
 - **Segments** under 1 MiB are allowed for a broker, where Kafka 4.0 allows them only for a topic.

@@ -19,7 +19,7 @@ const postponed = (action: AddressedIntervention, by: Nanoseconds): AddressedInt
 const startOf = (node: string, seed: number): Nanoseconds =>
   drawBelow(seedKey(seed), nameWords(node), 0, Purpose.process, 300) * MILLISECOND;
 
-/** As in the lab, the clients begin when the cluster has run for a while, and a server needs time to start and to die. */
+/** As in the lab, the clients begin when the cluster has run for a while, and a server needs time to start. */
 function delayed(scenario: Scenario, durations: PlayedCase['durations'], lead: Nanoseconds): Scenario {
   const { producers, consumers } = configAt(scenario);
   const coming = [...producers, ...consumers]
@@ -28,11 +28,10 @@ function delayed(scenario: Scenario, durations: PlayedCase['durations'], lead: N
       at(0, { kind: 'crash', node }, order + 1),
       at(lead + (consumers.includes(node) ? startOf(node, scenario.seed) : 0), { kind: 'restart', node }, order),
     ]);
-  const later = scenario.interventions.map((each) => postponed(each, lead + (durations[each.id] ?? 0) * MILLISECOND));
-  const dying = scenario.interventions.flatMap(({ id, at: { time }, do: action }, order) =>
-    action.kind === 'crash' && durations[id] ? [at(time + lead, { kind: 'pause', node: action.node }, order)] : [],
-  );
-  return { ...scenario, interventions: inOrder([...coming, ...dying, ...later]), horizon: scenario.horizon + lead };
+  const startUpOf = ({ id, do: action }: AddressedIntervention): Nanoseconds =>
+    action.kind === 'crash' ? 0 : (durations[id] ?? 0) * MILLISECOND;
+  const later = scenario.interventions.map((each) => postponed(each, lead + startUpOf(each)));
+  return { ...scenario, interventions: inOrder([...coming, ...later]), horizon: scenario.horizon + lead };
 }
 
 const exceptions: { readonly [error: string]: string } = {

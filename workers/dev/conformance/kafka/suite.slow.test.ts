@@ -23,15 +23,19 @@ test.each([
 });
 
 /** Runs of a recorded case, with other events or durations. */
-function runsOf(seed: number, runs: number, change: Partial<WrittenCase>, durations = {}): KafkaFigures[] {
+function runsOf(seed: number, runs: number, change: Partial<WrittenCase>): KafkaFigures[] {
   const { case: given, real } = recorded(seed);
   const scenario = scenarioOf({ ...(given as WrittenCase), ...change });
-  const all = { ...(real as KafkaResult).durations, ...durations };
-  return Array.from({ length: runs }, (_item, at) => figuresOf(scenario, playOnModel(scenario, all, at + 1)));
+  const { durations } = real as KafkaResult;
+  return Array.from({ length: runs }, (_item, at) => figuresOf(scenario, playOnModel(scenario, durations, at + 1)));
 }
 
-test('with acks=0 a dying broker loses a record, and sometimes the backlog when it returns', () => {
-  const lost = runsOf(4038, 4, { until: '18s' }, { e1: 62 }).map(({ groups }) => groups['billing']!.missed);
+test('with acks=0 a broker that hangs before it dies loses a record, and sometimes the backlog when it returns', () => {
+  const events = [
+    { at: '7819ms', for: '1938ms', crash: ['b2'] },
+    { at: '7757ms', pause: ['b2'] },
+  ];
+  const lost = runsOf(4038, 4, { events, until: '18s' }).map(({ groups }) => groups['billing']!.missed);
   // Real repeats of the case lost 1 without the backlog, and 14 to 18 with it.
   expect(Math.min(...lost)).toBe(1);
   expect(Math.max(...lost)).toBeGreaterThanOrEqual(14);
