@@ -22,6 +22,7 @@ test.each([
   ['errors: 3%', 'reliability >= 99.9%'],
   ['errors: 3%', 'reliability >= 100%'],
   ['errors: 3%', 'failed == 0'],
+  ['errors: 3%', 'droppedError < 1'],
   ['errors: 3%', 'api/buy.reliability >= 99%'],
   ['work: 100ms', 'api/buy.delayP99Ms < 350', '3'],
 ])('with %s, one run meets "%s", and further seeds show the miss', async (pay, expectation, seed = '1') => {

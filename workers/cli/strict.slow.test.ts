@@ -80,6 +80,8 @@ test.each([
   ['sweep EARLY_CRASH --vary users.rate=20,30 --seeds 1 --warm-up 4s', 'if the warm-up counts'],
   ['sweep GOOD --limit api.work --set api.work=100ms --seeds 1 --until 4s', 'as it is written'],
   ['compare GOOD LATE_CRASH --seeds 1..2 --until 5s', 'as it is written'],
+  ['run EARLY_CRASH --until 100s', 'own length'],
+  ['sweep EARLY_CRASH --vary users.rate=20 --seeds 1 --until 100s', 'own length'],
   ['run GOOD --until 2s', 'before the end'],
   ['run DEAD --with LATE_ACTION --expect done>0', 'never happens'],
   ['run BARE --set users.rate=0.001 --expect outages==0', 'has ended'],

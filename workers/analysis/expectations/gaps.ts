@@ -41,7 +41,7 @@ function listRecordingGaps({ key, args }: Warning, expect: readonly string[]): G
   return others.length > 0 ? [{ text }] : [];
 }
 
-const listAbout = (figures: RegExp, expect: readonly string[] = []): string[] =>
+export const listAbout = (figures: RegExp, expect: readonly string[] = []): string[] =>
   expect.filter((text) => figures.test(parseExpectation(text)!.figure));
 
 /** The gaps that are known before a run. A system needs `expect`: its invariants hold even while all requests fail. */

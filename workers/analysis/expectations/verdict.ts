@@ -2,12 +2,13 @@
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { isOfRealProcesses } from '../../core/kernel/protocols.ts';
 import type { JudgedExpectation } from '../../core/model/expectation.ts';
+import { writeDuration, type Nanoseconds } from '../../core/model/time.ts';
 import { PAUSE_EVENTS, type Pausable } from '../../core/tape/tape.ts';
 import { isRecorded, judgeRun } from '../figures.ts';
 import { measuredAt, nextEventBy, usualEnd, type End } from '../run-to-end.ts';
 import { kernelOf, type Runnable } from '../runs/run.ts';
 import { judgeOverSeeds } from './further-seeds.ts';
-import { listRunGaps, listScenarioGaps, sentencesOf, withGaps } from './gaps.ts';
+import { listAbout, listRunGaps, listScenarioGaps, sentencesOf, withGaps, type Gap } from './gaps.ts';
 import { hasTooFew, sampleRun, withCount, type SampledRun } from './sample.ts';
 
 export type Verdict = { readonly expectations: JudgedExpectation[]; readonly gaps: readonly string[] };
@@ -30,11 +31,27 @@ function* runSeed({ setup }: Kernel, end: End, seed: number): Pausable<SampledRu
   return sampleRun(kernel, time, judgeRun(kernel, time));
 }
 
+/** A run that is longer than its scenario dilutes the planned failures, so their shares and delays are judged as written. */
+export function* listDiluted({ setup }: Kernel, time: Nanoseconds): Pausable<Gap[]> {
+  const { scenario, registry, interventions } = setup;
+  const averages = listAbout(/^(reliability|onTime|delay)/, scenario.expect);
+  if (time <= scenario.horizon || scenario.interventions.length === 0 || averages.length === 0) return [];
+  const end = usualEnd(scenario);
+  const kernel = yield* runToEnd({ scenario, registry }, end, interventions);
+  return judgeRun(kernel, measuredAt(kernel, end))
+    .filter(({ text, value, met }) => averages.includes(text) && value !== null && !met)
+    .map(({ text }) => ({
+      text: `"${text}" is missed in a run of the scenario’s own length (until: ${writeDuration(end.until)}).`,
+      expectation: text,
+    }));
+}
+
 /** @param isSeedGiven the user asks about this one run, so no further seed runs */
 export function* findVerdict(kernel: Kernel, end: End, isSeedGiven: boolean): Pausable<Verdict> {
   const time = measuredAt(kernel, end);
   const judged = judgeRun(kernel, time);
-  const gaps = [...listScenarioGaps(kernel.setup), ...listRunGaps(kernel, end)].filter(
+  const diluted = yield* listDiluted(kernel, time);
+  const gaps = [...listScenarioGaps(kernel.setup), ...listRunGaps(kernel, end), ...diluted].filter(
     ({ expectation }) => !judged.some(({ text, met }) => text === expectation && !met),
   );
   const run = { ...sampleRun(kernel, time, judged), seed: kernel.setup.seed };

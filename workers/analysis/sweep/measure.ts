@@ -24,7 +24,7 @@ import { finish } from '../../core/util/finish.ts';
 import { judgeOverSeeds } from '../expectations/further-seeds.ts';
 import { listRunGaps, sentencesOf } from '../expectations/gaps.ts';
 import { allowsNone, hasTooFew, readOutcomes, sampleRun, withCount, type SampledRun } from '../expectations/sample.ts';
-import { isSimulated } from '../expectations/verdict.ts';
+import { isSimulated, listDiluted } from '../expectations/verdict.ts';
 
 /** The totals from the start of the run up to a time. */
 type Snapshot = Totals & { readonly time: Nanoseconds };
@@ -124,7 +124,7 @@ function findGaps(kernel: Kernel, end: End, { isOfCapacity, isOfLimit }: SweepMe
   if (isOfCapacity || missed.length > 0) return {};
   // A search goes to the edge, where any request more or less tips the verdict.
   const hidden = isOfLimit ? [] : judgeRun(kernel, measuredAt(kernel, end)).filter(({ met }) => !met);
-  const ofRun = sentencesOf(listRunGaps(kernel, end));
+  const ofRun = sentencesOf([...listRunGaps(kernel, end), ...finish(listDiluted(kernel, measuredAt(kernel, end)))]);
   const gaps = [...ofRun, ...hidden.map(({ text }) => `"${text}" is missed if the warm-up counts.`)];
   return gaps.length > 0 ? { gaps } : {};
 }
