@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { say, temporaryFile } from './testing/terminal.ts';
 
@@ -76,4 +77,11 @@ test('an imported system has no limit until its work is set', async () => {
   const { status, out } = await say(['sweep', file, '--limit', '--json']);
   expect([status, JSON.parse(out).limit]).toMatchObject([0, { value: null, restsOnDefaults: true }]);
   expect((await say(['sweep', file, '--limit', '--expect', 'reliability>=99%'])).status).toBe(1);
+});
+
+test('a report does not say that an expectation holds if the scenario misses it as it is written', async () => {
+  const file = temporaryFile('a.yaml', 'nodes: 3\nrun: raft\nuntil: 2s\nevents: [{ at: 1s, crash: [n1, n2] }]');
+  const out = temporaryFile('report.html', '');
+  await say(['report', file, '--expect', 'state==healthy', '--faults', 'crash', '--for', '1s', '--out', out]);
+  expect(readFileSync(out, 'utf8')).toContain('is missed when the scenario runs as it is written');
 });

@@ -12,6 +12,8 @@ import { writeShort } from '../../io/scenarios/short/yaml.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { UNTITLED } from '../../io/scenarios/short/expand.ts';
 import type { Runnable } from '../runs/run.ts';
+import { finish } from '../../core/util/finish.ts';
+import { judgeScenario } from '../expectations/verdict.ts';
 import { describeCapacity } from '../weak-spots/report/capacity.ts';
 import { restsOnDefaults } from '../sweep/report/defaults.ts';
 import { listRows } from '../weak-spots/report/rows.ts';
@@ -75,6 +77,7 @@ export async function writeReport(scenario: Scenario, request: ReportRequest, ca
   const unaccepted = spots.filter(({ accepted }) => !accepted);
   const diagram = drawDiagram(scenario.topology, parts.length > 0 ? expansion : null, unaccepted, sentences);
   const subject = { scenario, registry };
+  const asWritten = scenario.expect?.length ? finish(judgeScenario(subject, false)).expectations : [];
   const assumed = writeAssumed(subject, parts, capacity?.limit.beyond?.bottleneck ?? null, text);
   return markup`<!doctype html>
 <html lang="${language === 'zh' ? 'zh-CN' : 'en'}"><head><meta charset="utf-8">
@@ -86,7 +89,7 @@ ${writeGuessed(scenario, text)}
 <h1>${writeHeadline(weakSpots, sentences, text)} ${sentence && markup`<small>${sentence}</small>`}</h1>
 ${writeSpots(weakSpots, sentences, text, language)}
 ${diagram && markup`<section>${diagram}<p>${describeDiagram(weakSpots, sentences, text)}</p></section>`}
-${writeExpectations(scenario.expect ?? [], weakSpots, sentences, text)}
+${writeExpectations(asWritten, weakSpots, sentences, text)}
 <div class="pair">${capacity && writeCapacity(capacity, text, language)}${assumed}</div>
 ${writeMeasured(scenario, text)}
 ${await writeRunAgain(subject, catalog, request, text)}

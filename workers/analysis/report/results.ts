@@ -1,4 +1,5 @@
 /** The sections of a report that hold its results. */
+import type { JudgedExpectation } from '../../core/model/expectation.ts';
 import type { Capacity, Fix, Spot, WeakSpots } from '../../core/contract/weak-spots.ts';
 import { formatTime } from '../runs/effect/words.ts';
 import { printPalette, sweepChart } from '../sweep/report/chart.ts';
@@ -125,15 +126,20 @@ ${sentences.folded(spots).map((folded) => fold(...folded))}<p>${method.filter(Bo
 }
 
 export function writeExpectations(
-  expect: readonly string[],
+  asWritten: readonly JudgedExpectation[],
   { baseline, spots }: WeakSpots,
   sentences: Sentences,
   text: Text,
 ) {
-  const judge = (expectation: string): readonly [isMet: boolean, words: string] => {
+  const judge = ({
+    text: expectation,
+    met,
+    incomplete,
+  }: JudgedExpectation): readonly [isMet: boolean, words: string] => {
     const missing = spots.filter(({ missed }) => missed.includes(expectation));
     const breaking = missing.filter(({ accepted }) => !accepted);
     if (baseline.missed.includes(expectation)) return [false, text('report.expectation.missed')];
+    if (!breaking[0] && !met) return [false, text(`report.expectation.${incomplete ? 'incomplete' : 'written'}`)];
     const { length: count } = spots.filter(({ tested, accepted }) => !tested && !accepted);
     if (!breaking[0] && count > 0) return [false, text('report.expectation.untested', { count, total: spots.length })];
     if (!missing[0]) return [true, text(spots.length > 0 ? 'report.expectation.met' : 'report.expectation.usual')];
@@ -141,9 +147,9 @@ export function writeExpectations(
     const slots = { count: breaking.length, total: spots.length, failure: sentences.failure(breaking[0]) };
     return [false, text('report.expectation.broken', slots)];
   };
-  const rows = expect.map((expectation) => {
-    const [isMet, words] = judge(expectation);
-    return markup`<tr><th>${expectation}</th><td${!isMet && markup` class="missed"`}>${words}</td></tr>`;
+  const rows = asWritten.map((judged) => {
+    const [isMet, words] = judge(judged);
+    return markup`<tr><th>${judged.text}</th><td${!isMet && markup` class="missed"`}>${words}</td></tr>`;
   });
   return rows.length > 0 && markup`<section><h2>${text('report.expectations')}</h2><table>${rows}</table></section>`;
 }

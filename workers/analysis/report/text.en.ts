@@ -39,6 +39,8 @@ export const texts = {
   'report.expectation.met': 'holds through every failure',
   'report.expectation.usual': 'holds without a failure',
   'report.expectation.missed': 'is missed even without a failure',
+  'report.expectation.written': 'is missed when the scenario runs as it is written',
+  'report.expectation.incomplete': 'unknown: it could not be fully checked, and “netsplit run” says why',
   'report.expectation.broken': 'is missed in {count} of {total} failures, such as when {failure}',
   'report.guessed': 'What was guessed',
   'report.warning.imported':

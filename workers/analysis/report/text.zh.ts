@@ -34,6 +34,8 @@ export const texts = {
   'report.expectation.met': '每种故障下都满足',
   'report.expectation.usual': '没有故障时满足',
   'report.expectation.missed': '没有故障时也不满足',
+  'report.expectation.written': '按场景原样运行时不满足',
+  'report.expectation.incomplete': '无法判断：没能完整检验，原因见“netsplit run”的输出',
   'report.expectation.broken': '{total} 种故障中有 {count} 种不满足，例如 {failure}时',
   'report.guessed': '哪些是推测的',
   'report.warning.imported':
