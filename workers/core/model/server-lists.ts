@@ -4,7 +4,7 @@ import { isSameJson } from '../util/canonical.ts';
 import { isObject, objectIn, type Json, type JsonObject } from '../util/json.ts';
 
 const NAMING = ['backups', 'draining'];
-export const SERVER_LISTS = ['weights', ...NAMING];
+export const SERVER_LISTS = ['weights', 'maxFails', 'failTimeout', 'serverLimits', ...NAMING];
 
 type Server = { readonly part: string; readonly id: string };
 
@@ -31,22 +31,35 @@ function listServers(document: JsonObject, balancer: JsonObject): readonly Serve
   });
 }
 
-/** A new server gets the weight of its part's last one, or else the smallest that takes requests. */
-function moveWeights(
-  weights: readonly Json[],
-  old: readonly Server[],
+/** The value of a server that a list by position has none for. A new server's weight is the smallest that counts. */
+function valueBeyond(key: string, values: readonly Json[], { requestsMax = 0 }: JsonObject): Json {
+  if (key === 'serverLimits') return requestsMax;
+  if (key !== 'weights') return values.at(-1)!;
+  const positive = values.map(Number).filter((weight) => weight > 0);
+  return positive.length > 0 ? Math.min(...positive) : 1;
+}
+
+/**
+ * A list by position for the servers of `now`. A new instance gets the value of its part's last one.
+ * @param moved what each earlier server has become
+ */
+function moveValues(
+  key: string,
+  balancer: JsonObject,
   moved: readonly (Server | undefined)[],
   now: readonly Server[],
-): Json[] {
+): readonly Json[] {
+  const values = listOf(balancer[key]);
+  const isForAll = values.length <= (key === 'maxFails' || key === 'failTimeout' ? 1 : 0);
+  const isWrong = key === 'weights' && values.length !== moved.length;
   // As many servers as before are the same ones, perhaps under new names.
-  if (weights.length !== old.length || now.length === old.length) return [...weights];
-  const positive = weights.map(Number).filter((weight) => weight > 0);
-  return now.map(
-    (server) =>
-      weights[moved.indexOf(server)] ??
-      weights[moved.findLastIndex((each) => each?.part === server.part)] ??
-      (positive.length > 0 ? Math.min(...positive) : 1),
-  );
+  if (isForAll || isWrong || now.length === moved.length) return values;
+  return now.map((server) => {
+    const at = moved.includes(server)
+      ? moved.indexOf(server)
+      : moved.findLastIndex((each) => each?.part === server.part);
+    return values[at] ?? valueBeyond(key, values, balancer);
+  });
 }
 
 function followServers(before: JsonObject, after: JsonObject, name: string, changes: Changes): JsonObject {
@@ -67,14 +80,14 @@ function followServers(before: JsonObject, after: JsonObject, name: string, chan
     const listed = listOf(was[key]);
     // An edit of the list itself has the last word.
     if (!isSameJson(listed, listOf(part[key]))) return part;
-    const list = NAMING.includes(key) ? listed.flatMap(moveName) : moveWeights(listed, old, moved, now);
+    const list = NAMING.includes(key) ? listed.flatMap(moveName) : moveValues(key, was, moved, now);
     if (isSameJson(list, listed)) return part;
     const { [key]: written, ...rest } = part;
     return list.length === 0 ? rest : { ...part, [key]: Array.isArray(written) || list.length > 1 ? list : list[0]! };
   }, balancer);
 }
 
-/** The document `after` an edit, in which each server still has the weight and the role that it had `before`. */
+/** The document `after` an edit, in which each server still has the weight, the limits and the role that it had `before`. */
 export function withServerLists(before: JsonObject, after: JsonObject, changes: Changes = {}): JsonObject {
   return Object.keys(objectIn(before['parts']))
     .sort()

@@ -181,13 +181,16 @@ export function isPrime(number: number): boolean {
   return Number.isInteger(number) && number >= 2;
 }
 
+const isAmbiguousNumber = ({ type }: Range, value: Json): boolean =>
+  ['integer', 'number', 'duration'].includes(type) && typeof value === 'string' && hasAmbiguousComma(value);
+
 function misfitOfOne(range: Range, value: Json, name: string, nodes: Nodes): Misfit | null {
-  const wrong = (): Misfit => ({ key: `settings.${range.type}`, args: { name, found: shown(value) } });
+  const wrong = (): Misfit => ({
+    key: `settings.${isAmbiguousNumber(range, value) ? 'comma' : range.type}`,
+    args: { name, found: shown(value) },
+  });
   if (range.type === 'duration' && typeof value === 'number' && value > TIME_MAX) {
     return { key: 'settings.too-long', args: { name } };
-  }
-  if (['integer', 'number', 'duration'].includes(range.type) && typeof value === 'string' && hasAmbiguousComma(value)) {
-    return { key: 'settings.comma', args: { name, found: shown(value) } };
   }
   switch (range.type) {
     case 'integer':

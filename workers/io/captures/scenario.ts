@@ -84,6 +84,12 @@ const asJson = (attachment: object): JsonObject => attachment as JsonObject;
 const endOf = ({ start, phases }: Config['requests'][number]): Nanoseconds =>
   phases.reduce((sum, phase) => sum + phase, start);
 
+/** Where and when the last request ends, if that is after `time`. */
+function findEndAfter(time: Nanoseconds, { requests = [], nodes }: CapturedRun): Config['end'] {
+  const last = maxBy(requests, endOf);
+  return last && endOf(last) > time ? { node: last.call?.from ?? nodes[0]!.id, time: endOf(last) } : null;
+}
+
 /** Virtual time ends after 104 days. A machine that sets its clock while it captures makes a capture of decades. */
 export const DAYS_MAX = 100;
 
@@ -105,11 +111,9 @@ export function scenarioOf(story: CapturedRun): Scenario {
   }
   const latencyOf = (from: NodeId, to: readonly NodeId[]): Nanoseconds =>
     to.reduce((most, one) => Math.max(most, latencies.get(from)?.get(one) ?? 0), 0);
-  const last = maxBy(requests ?? [], endOf);
   const lastArrival = packets.reduce((latest, { time, from, to }) => Math.max(latest, time + latencyOf(from, to)), 0);
-  const lastEnd = last ? endOf(last) : 0;
-  const end = !overview && lastEnd > lastArrival && { node: last?.call?.from ?? packets[0]!.from, time: lastEnd };
-  const horizon = Math.max(lastArrival, lastEnd) + MILLISECOND;
+  const end = findEndAfter(lastArrival, story);
+  const horizon = (end?.time ?? lastArrival) + MILLISECOND;
   if (horizon > DAYS_MAX * DAY) {
     throw fileError('capture.too-long', { days: Math.ceil(horizon / DAY), maximum: DAYS_MAX });
   }
@@ -126,7 +130,7 @@ export function scenarioOf(story: CapturedRun): Scenario {
         nodes: 'all',
         config: {
           ...(attachment ? { attachment: asJson(attachment) } : { packets, ...(requests && { requests }) }),
-          ...(end && { end }),
+          ...(end && !overview && { end }),
           ...(warnings.length > 0 && { warnings }),
           ...(overview && { services: nodes.map(({ id }) => id) }),
           ...partsOf(

@@ -194,8 +194,8 @@ function joinEntry(document: JsonObject, name: string, kinds: Kinds): JsonObject
   const kind = kindOf(document, name, kinds);
   const keys = Object.keys(kind?.arrows ?? {});
   const first = [...parts.values()].find((part) => part['is'] === kind?.name && keys.some((key) => key in part));
-  if (first)
-    return [...keys, 'callShares'].reduce((changed, key) => withSetting(changed, name, key, first[key]), document);
+  const copied = [...keys, 'callShares'];
+  if (first) return copied.reduce((changed, key) => withSetting(changed, name, key, first[key]), document);
   const reached = arrowsOf(document, kinds).map((arrow) =>
     arrow.kind === 'consumes' ? arrow.part : partOfEnd(arrow.end),
   );

@@ -19,7 +19,8 @@ import {
 
 const untouched = '  users: { is: clients,   calls: lb }  # measured\n';
 const text = `parts:
-${untouched}  lb: { is: balancer, policy: smooth-wrr, calls: [a, b, c, fixed], weights: [2, 3, 4, 5, 6, 7], backups: [b-2, c] }
+${untouched}  lb: { is: balancer, policy: smooth-wrr, calls: [a, b, c, fixed], weights: [2, 3, 4, 5, 6, 7], backups: [b-2, c],
+    maxFails: [1, 2, 3], failTimeout: 5s, requestsMax: 50, serverLimits: [10, 20, 30, 40] }
   fixed: { is: service, calls: [x, y, z], callShares: [1, 10%, 0.5] }
   a: service
   b: { is: service, count: 3, calls: [z, x], callShares: [0, 0.25] }
@@ -46,7 +47,8 @@ function meaningOf(form: Form): ReadonlyMap<string, unknown> {
   );
   const roles = servers.map(({ id, part, number }, at) => {
     const isBackup = list('lb', 'backups').some((name) => name === id || name === part);
-    return [`${original(part)}#${number}`, [list('lb', 'weights')[at], isBackup]] as const;
+    const limits = [list('lb', 'maxFails')[at] ?? list('lb', 'maxFails').at(-1), list('lb', 'serverLimits')[at] ?? 50];
+    return [`${original(part)}#${number}`, [list('lb', 'weights')[at], isBackup, ...limits]] as const;
   });
   return new Map<string, unknown>([...shares, ...roles]);
 }
@@ -69,7 +71,7 @@ function apply(form: Form, document: JsonObject): Form {
 test('after each of several edits the design runs, and what is left of it has the same meaning and bytes', () => {
   const step = fc.tuple(
     fc.constantFrom(...Object.keys(edits)),
-    fc.constantFrom(...'abcxyz'),
+    fc.constantFrom('a', 'b', 'c', 'x', 'y', 'z'),
     fc.integer({ min: 1, max: 4 }),
   );
   const property = fc.property(fc.array(step, { minLength: 3, maxLength: 3 }), (steps) => {

@@ -11,8 +11,8 @@ export function endOf(node: unknown, text: string): number {
   if (isPair(node)) return endOf(node.value ?? node.key, text);
   if (isCollection(node) && !node.flow) return endOf(node.items.at(-1), text);
   // The empty lines at the end of a `|+` block are part of its value.
-  if (isScalar(node) && node.type?.startsWith('BLOCK') && /^[|>]\d?\+/.test(text.slice(startOf(node))))
-    return node.range![1] - 1;
+  const keepsLines = isScalar(node) && /^[|>]\d?\+/.test(text.slice(startOf(node), startOf(node) + 3));
+  if (keepsLines) return node.range![1] - 1;
   return text.slice(0, isNode(node) ? node.range?.[1] : 0).trimEnd().length;
 }
 
