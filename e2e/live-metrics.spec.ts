@@ -1,6 +1,6 @@
 import { expect, test } from 'playwright/test';
 import { openDesign } from './support/design.ts';
-import { caption, drawer, goTo, now, openScenario, settle } from './support/person.ts';
+import { caption, drawer, goTo, node, now, openScenario, settle } from './support/person.ts';
 
 for (const [width, height] of [
   [1280, 720],
@@ -23,17 +23,17 @@ for (const [width, height] of [
 }
 
 test(
-  'the strip says when an outage began and that it is over, also backwards',
+  'the strip has the counts of its window, in an outage, after it and before it',
   { tag: '@journey' },
   async ({ page }) => {
     await openScenario(page, 'routing-two-cuts', '20s');
     const strip = page.getByRole('region', { name: 'Live metrics' });
     const [state, reliability] = [/^State/, /^Reliability/].map((name) => strip.getByRole('button', { name }));
-    await expect(state!).toContainText(/Stalled\s*outage since 11\.0\d*\ss/);
+    await expect(state!).toContainText(/(\d+) of \1 failed/);
     await expect(reliability!).toContainText(/Reliability\s*0%/);
     await expect(reliability!).toHaveAttribute('title', /last 1\ss/);
     await goTo(page, '50 s');
-    await expect(state!).toContainText(/Healthy\s*outage until 35\.\d+\ss/);
+    await expect(state!).toContainText('Healthy');
     await expect(reliability!).toContainText('100%');
     await goTo(page, '3 s');
     await expect(state!).toHaveText(/^State\s*last 1\ss\s*Healthy\s*$/);
@@ -59,7 +59,7 @@ test('both ends of an outage are lines of what happened', async ({ page }) => {
 
 test('the strip of each kind of run says what its users get', async ({ page }) => {
   for (const [scenario, at, says] of [
-    ['system-metastable', '12s', /none done.*Stalled\s*outage since 3/s],
+    ['system-metastable', '12s', /none done.*\d+ of \d+ failed/s],
     ['paxos-two-proposers', '5s', /Outcome\s*not agreed/],
     ['raft-election', '2s', /State.*Idle/],
     ['routing-textbook', '1s', /Nodes settled in all\s*\d/],
@@ -114,4 +114,27 @@ until: 5s`,
   await expect(card).toContainText('changed by an event');
   await goTo(page, '4s');
   await expect(card).toContainText('6/s');
+});
+
+test('a condition stands on its part’s card while it lasts, also backwards', async ({ page }) => {
+  await openDesign(
+    page,
+    `parts: { web: { is: clients, rate: 6/s, calls: db }, db: { is: database, count: 2, failover: 2s } }
+events: [{ at: 1s, crash: db-1 }]
+until: 6s`,
+  );
+  const card = page.locator('[data-part="db"]');
+  await goTo(page, '5s');
+  await expect(card).not.toContainText('no primary');
+  await goTo(page, '2s');
+  await expect(card.getByText('no primary')).toBeInViewport({ ratio: 1 });
+});
+
+test('a cluster that has lost its majority says so at a server', async ({ page }) => {
+  await openScenario(page, 'raft-election', '2 s');
+  for (const server of ['S1', 'S2', 'S3']) {
+    await node(page, server).press('k');
+    await settle(page);
+  }
+  await expect(page.locator('text.condition')).toHaveText('2 of 5 up, 3 needed');
 });

@@ -70,7 +70,6 @@ test('a fourth server relieves an overloaded balancer, and one undo takes it bac
   await expect(node(page, 'S4')).toBeInViewport();
   await expect(answerCard(page)).toContainText('4 of 4 servers in rotation');
   await expect(answerCard(page)).toContainText('A smaller share of requests');
-  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('Overall: Mean wait');
   await undoButton(page).click();
   await expect(node(page, 'S4')).toHaveCount(0);
 });
@@ -159,7 +158,7 @@ test('beside the run without a join, only the new instance is removed, and the n
   await expect(node(page, 'api-3')).toHaveCount(0);
   await press(page, 'Add a server');
   await expect(node(page, 'api-4')).toHaveCount(2);
-  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('Busiest part');
+  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('Throughput');
 });
 
 test('a consumer stands with the others, and takes its share of the messages', async ({ page }) => {

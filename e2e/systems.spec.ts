@@ -1,10 +1,9 @@
 import { drawer, openScenario, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
-test('a system names its busiest part, and follows one request through all parts', async ({ page }) => {
+test('a system follows one request through all parts', async ({ page }) => {
   await openScenario(page, 'system-checkout', '10 s');
   await drawer(page, 'Charts');
-  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText(/Busiest part \d+% db/);
   await page.getByRole('button', { name: /^Delay p99/ }).click();
   await page.getByRole('button', { name: 'Follow the slowest' }).click();
   await settle(page);

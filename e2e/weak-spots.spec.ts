@@ -89,7 +89,7 @@ test('by mouse alone, the first design of the README becomes one that passes its
   const path = [/users.*\d+% fail/, /lb/, /api.*\d{3} wait for ads/, /ads.*hangs/];
   await expect(page.locator('.partcard.onpath')).toHaveText(path, WORK);
   await expect(page.locator('.arrow[data-to=ads]')).toHaveText('no timeout');
-  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText(/While ads hangs.*(Failing|Stalled)/);
+  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText(/While ads hangs.*(failed|waiting)/);
   await expect(list).toContainText(/Timeout of \d+ ms on api → ads.*\d+% → 0%/);
   await isAccessible(page, '.designcard');
   await button(page, 'Apply').first().click();

@@ -9,7 +9,7 @@ import { useInEachRun } from '../charts/useInEachRun.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { answerFigures } from './answer-figures.ts';
 import { Curves } from './Curves.tsx';
-import type { Figure } from './figures.ts';
+import { describeSample, periodName, type Figure } from './figures.ts';
 import { resultFigures } from './result-figures.ts';
 import { describeState, stateIcons } from './state.ts';
 import { useHeadlines, type RunHeadline } from './useHeadlines.ts';
@@ -25,14 +25,18 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
   const answer = runs.find(({ answered }) => answered)?.answered?.answer;
   const isAtAnswer = useInEachRun(runs, showsAnswer).every(Boolean);
   const ofAnswer = answer ? answerFigures(answer, isAtAnswer, text) : [];
-  // The answer's figures replace the protocol's own. Delay, throughput and reliability stay.
-  const withAnswer = ofResult ? ofAnswer : [...figures.filter(({ id }) => id !== 'key'), ...ofAnswer.slice(0, 1)];
+  // A finite job has no window. The answer's figures replace its own.
+  const shown = ofResult ? (ofAnswer.length > 0 ? ofAnswer : ofResult) : figures.filter(({ id }) => id !== 'key');
+  const sample = describeSample(
+    runs.flatMap(({ now }) => now ?? []),
+    text,
+  );
   const failure = useStore(session.store, (state) => state.previewedFailure)?.titleAt(session.player.playhead.time);
   const only = runs.length === 1 ? runs[0]! : null;
   const look = only?.report ? describeState(only.report, only.hasErrors, text).look : undefined;
   return (
     <section className="livemetrics" aria-label={text('headline.title')} data-runs={runs.length} data-failure={failure}>
-      {(ofAnswer.length > 0 ? withAnswer : (ofResult ?? figures)).map((figure) => (
+      {shown.map((figure) => (
         <Cell key={figure.id} session={session} id={figure.id} title={tooltipOf(figure)}>
           <span className="figurename">{figure.name} </span>
           {runs.map((run) => (
@@ -42,15 +46,14 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
           {figure.series.length > 0 ? <Curves series={figure.series.slice(-1)} runs={runs} end={end} /> : null}
         </Cell>
       ))}
-      {subject && !ofResult && subject.unit !== 'packets' ? (
+      {subject && !ofResult ? (
         <Cell session={session} id="state" state={look} title={text('headline.open-story')}>
           <span className="figurename">
-            <span>{failure ? text('headline.while', { failure }) : text('headline.state')} </span>
-            <small>{figures[0]?.period} </small>
+            <span className="unseen">{text('headline.state')} </span>
+            {failure ? text('headline.while', { failure }) : periodName(subject, text)}{' '}
           </span>
-          {runs.map((run) => (
-            <State key={run.letter} run={run} />
-          ))}
+          {subject.unit === 'packets' ? null : runs.map((run) => <State key={run.letter} run={run} />)}
+          <small className="statedetail">{sample}</small>
         </Cell>
       ) : null}
     </section>
@@ -72,25 +75,20 @@ type CellProps = {
 /** In calm mode, a figure is not clickable. */
 function Cell({ session: { store }, id, state, title, children }: CellProps): ReactNode {
   const calm = useStore(store, (now) => now.calm);
-  const shown = { 'data-figure': id, 'data-state': state, title, children };
+  const props = { 'data-figure': id, 'data-state': state, title, children };
   const open = (): void => store.setState({ drawer: 'metrics', figure: { id } });
-  return calm ? <div {...shown} /> : <button type="button" onClick={open} {...shown} />;
+  return calm ? <div {...props} /> : <button type="button" onClick={open} {...props} />;
 }
 
 function State({ run }: { readonly run: RunHeadline }): ReactNode {
   const text = useText();
   const { report, letter, session } = run;
   if (!report) return null;
-  const { look, word, counts, detail } = describeState(report, run.hasErrors, text);
+  const { look, words } = describeState(report, run.hasErrors, text);
   return (
-    <>
-      <span className="figurevalues" data-run={letter} data-state={look} title={detail}>
-        <RunLabel session={session} />
-        <Icon name={stateIcons[look]} /> {word ? <b className={counts && 'summary'}>{word}</b> : null}{' '}
-        {counts ? <b className="counts">{counts} </b> : null}
-        {letter && look === 'idle' ? <small>{detail}</small> : null}
-      </span>
-      {letter ? null : <small className="statedetail">{detail}</small>}
-    </>
+    <span className="figurevalues" data-run={letter} data-state={look}>
+      <RunLabel session={session} />
+      <Icon name={stateIcons[look]} /> <b>{words}</b>{' '}
+    </span>
   );
 }

@@ -16,7 +16,7 @@ export function Values({ figure, run }: { readonly figure: Figure; readonly run:
           <b>{shown.number}</b> <small className="after">{shown.unit}</small>{' '}
         </span>
       ) : (
-        <small className="none">{run.now?.offered ? '–' : text('headline.none')}</small>
+        <small className="none">{text('headline.none')}</small>
       )}
     </span>
   );

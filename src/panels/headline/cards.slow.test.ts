@@ -31,19 +31,7 @@ events: [{ at: 2s, crash: api, for: 2s }]`);
 test.each([1500, 2100, 2600, 3550, 4300, 5500])('at %i ms an arrow has the failures of the strip', (ms) => {
   const { recent, system } = measureAt(crashed, ms);
   expect(system.flows.map(({ failed }) => failed)).toEqual([recent.failed]);
-  expect(system.cause?.name).toBe(recent.failed > 0 ? 'api' : undefined);
-});
-
-test('the period begins where the outage of a consumer ends', () => {
-  const text = `parts:
-  users: { is: clients, rate: 20/s, calls: api }
-  api: { is: service, publishes: bus }
-  bus: { is: rabbitmq }
-  worker: { is: service, consumes: bus }
-events: [{ at: 1s, crash: worker, for: 2s }]`;
-  const tape = tapeOf(text);
-  const end = tape.reportAtEnd(6 * SECOND)!.outages[0]!.to!;
-  expect(measureAt(tape, Math.round(end / MILLISECOND) + 500).recent.period.from).toBe(end);
+  expect(system.places.reduce((sum, { failed }) => sum + failed, 0)).toBe(recent.failed);
 });
 
 test('the last second is a whole second at any playhead', () => {
@@ -59,37 +47,12 @@ test('a reading just after a fault is the same before and after the run is compu
   expect(measureAt(computeTape(hung, 0), 1500)).toEqual(measureAt(computeTape(hung, 6 * SECOND), 1500));
 });
 
-test('a period that is too short for a throughput has no rates and no limit', () => {
-  const { recent, system } = measureAt(crashed, 4100);
-  expect([recent.throughputPerS, system.hasRates, system.limit]).toEqual([null, false, null]);
-});
-
 test('a full link is the limit while all requests are on time', () => {
   const text = `parts:
   users: { is: clients, rate: 20/s, calls: api }
   api: { is: service, work: 1ms, responseBytes: 20000 }
 links: { bandwidth: 3Mb/s }`;
-  expect(measureAt(tapeOf(text), 4000).system).toMatchObject({ cause: null, limit: { kind: 'link', reason: 'busy' } });
-});
-
-test('a part is not called down while one of its instances runs', () => {
-  const text = `parts:
-  users: { is: clients, rate: 50/s, calls: lb }
-  lb: { is: balancer, calls: api }
-  api: { is: service, count: 3 }
-events: [{ at: 2s, crash: [api-1, api-2] }]`;
-  const { cause } = measureAt(tapeOf(text), 2800).system;
-  expect(cause).toMatchObject({ reason: 'down', instance: expect.stringMatching(/api-[12]/) });
-});
-
-test('a cluster of brokers is not called down while two of three run', () => {
-  const text = `parts:
-  users: { is: clients, rate: 30/s, calls: api }
-  api: { is: service, publishes: bus }
-  bus: { is: kafka }
-  billing: { is: service, consumes: bus }
-events: [{ at: 2s, crash: bus-1 }]`;
-  expect(measureAt(tapeOf(text), 5000).system.cause).toMatchObject({ reason: 'down', instance: 'bus-1' });
+  expect(measureAt(tapeOf(text), 4000).system).toMatchObject({ limit: { kind: 'link', reason: 'busy' } });
 });
 
 const consuming = (events: string) =>
@@ -100,37 +63,6 @@ const consuming = (events: string) =>
   worker: { is: service, consumes: bus, workers: 1, work: 100ms }
 events: ${events}`);
 
-test.each([2500, 3500, 4500, 5500])('at %i ms the errors of a consumer are the cause, and no backlog is', (ms) => {
-  const erring = tapeOf(`parts:
-  users: { is: clients, rate: 50/s, calls: api }
-  api: { is: service, publishes: bus }
-  bus: { is: rabbitmq }
-  worker: { is: service, consumes: bus, work: 5ms, errors: 30% }`);
-  expect(measureAt(erring, ms).system.cause).toMatchObject({ name: 'worker', reason: 'erring' });
-});
-
-test.each([2500, 3500, 4500, 5500])('at %i ms the cause of a consumer’s failures is its dead database', (ms) => {
-  const tape = tapeOf(`parts:
-  users: { is: clients, rate: 40/s, calls: api }
-  api: { is: service, publishes: bus }
-  bus: { is: rabbitmq }
-  worker: { is: service, count: 2, work: 20ms, consumes: bus, calls: db }
-  db: { is: database }
-events: [{ at: 1s, crash: db }]`);
-  expect(measureAt(tape, ms).system.cause).toMatchObject({ name: 'db', reason: 'down' });
-});
-
-test('the cause of a backlog is the cut link to its broker, also while another consumer works', () => {
-  const tape = tapeOf(`parts:
-  users: { is: clients, rate: 30/s, calls: api }
-  api: { is: service, publishes: bus }
-  bus: { is: rabbitmq }
-  worker: { is: service, count: 2, work: 30ms, consumes: bus }
-events: [{ at: 1s, cut: [worker-1, bus] }]`);
-  const causes = [3000, 3500, 4000, 4500, 5000, 5500].map((ms) => measureAt(tape, ms).system.cause?.name);
-  expect(new Set(causes)).toEqual(new Set(['worker-1-bus']));
-});
-
 test('a restarted consumer with a backlog is fully busy', () => {
   const { system } = measureAt(consuming('[{ at: 1s, crash: worker, for: 2s }]'), 5500);
   expect(system.parts[0]).toMatchObject({ name: 'worker', utilisation: expect.closeTo(1, 1) });
@@ -139,11 +71,11 @@ test('a restarted consumer with a backlog is fully busy', () => {
 test('the chart of queues has the backlog of a crashed consumer, as its card does', () => {
   const { system, charts } = measureAt(consuming('[{ at: 1s, crash: worker }]'), 4500);
   const points = pointsOf(charts, 'queues', 'worker');
-  expect(points.at(-1)).toEqual([4.5, system.parts[0]!.waiting]);
+  expect(points.at(-1)).toEqual([4.5, system.parts.find(({ name }) => name === 'worker')!.waiting]);
   expect(points.at(-2)![1]).toBeGreaterThan(40);
 });
 
-test('the recent failures of a balancer are those of the strip, just after an outage has begun', () => {
+test('the recent failures of a balancer are those of the strip, after a crash', () => {
   const scenario = builtinScenarios.find(({ id }) => id === 'balance-round-robin')!;
   const interventions = [at(SECOND, { kind: 'crash', node: 'S1' })];
   const { recent, metrics, charts } = measureAt(computeTape({ ...scenario, interventions }, 2 * SECOND), 1400);
@@ -158,37 +90,12 @@ test('a reading in a healthy time waits only for the requests that are under way
   expect(tape.time).toBeLessThan(2 * SECOND);
 });
 
-test('the cause of a stall is the frozen database, and not an instance that has crashed before', () => {
-  const text = `parts:
-  users: { is: clients, rate: 50/s, calls: api }
-  api: { is: service, count: 3, calls: db }
-  db: { is: service, work: 1ms }
-events: [{ at: 1s, crash: api-1 }, { at: 2s, pause: db }]`;
-  expect(measureAt(tapeOf(text), 3500).system.cause?.name).toBe('db');
-});
-
 test('a part whose only running instance has a queue is fully busy, beside a frozen one', () => {
   const text = `parts:
   users: { is: clients, rate: 100/s, calls: web }
   web: { is: service, count: 2, workers: 1, work: 40ms }
 events: [{ at: 0.001s, pause: web-2 }]`;
   expect(measureAt(tapeOf(text), 4000).system.parts[0]!.utilisation).toBeCloseTo(1);
-});
-
-test('while the clients are served, the cause is that of the stalled consumer', () => {
-  const chains = builtinScenarios.find(({ id }) => id === 'system-chain-or-queue')!;
-  const interventions = [at(2 * SECOND, { kind: 'crash', node: 'mail-b' }), ...chains.interventions];
-  const { recent, system } = measureAt(computeTape({ ...chains, interventions }, 12 * SECOND), 4000);
-  expect([recent.onTime, system.cause?.name]).toEqual([1, 'mail-b']);
-});
-
-test('a queue that moves is not the cause of a stall at a dead part behind it', () => {
-  const tape = tapeOf(`parts:
-  users: { is: clients, rate: 50/s, calls: api, timeout: 10s }
-  api: { is: service, workers: 2, work: 90ms, calls: pay }
-  pay: service
-events: [{ at: 3s, crash: pay }]`);
-  expect(measureAt(tape, 5500).system.cause).toMatchObject({ name: 'pay', reason: 'down' });
 });
 
 test('the chart of queues has the queue of a paused instance, as its card does', () => {
@@ -313,50 +220,4 @@ test.each([0, 1000])('a restart as a follower saves no write, after %i events of
   const interventions = [at(12 * SECOND, { kind: 'crash', node: 'CHIN' }), { ...restart, at: { ...restart.at, done } }];
   const tape = computeTape({ ...backbone, interventions }, 20 * SECOND);
   expect(tape.reportAtEnd(20 * SECOND)!.headline.failed).toBe(20);
-});
-
-test('no cause is named while all requests are on time, however slow an instance is', () => {
-  const tape = computeTape(
-    builtinScenarios.find(({ id }) => id === 'system-grpc-one-pod')!,
-    0,
-  );
-  const { recent, system } = measureAt(tape, 10_200);
-  expect([recent.onTime, system.cause, system.limit?.name]).toEqual([1, null, 'api']);
-});
-
-test('a restarted broker stays the cause while its producers still hold the messages', () => {
-  const text = `parts:
-  users: { is: clients, rate: 20/s, calls: api }
-  api: { is: service, publishes: bus }
-  bus: kafka
-  billing: { is: service, consumes: bus }
-events: [{ at: 3.5s, crash: bus }, { at: 4s, restart: bus }]`;
-  expect(measureAt(tapeOf(text), 7500).system.cause).toMatchObject({ name: 'bus', reason: 'was-down' });
-});
-
-test('a part with several cut links is the cause, although the calls of the period have met only one', () => {
-  const text = `parts:
-  users: { is: clients, rate: 20/s, calls: api }
-  admins: { is: clients, rate: 1/s, calls: api }
-  api: service
-events: [{ at: 2s, partition: api }]`;
-  expect(measureAt(tapeOf(text), 5500).system.cause).toMatchObject({ name: 'api', reason: 'cut-off' });
-});
-
-test('a frozen instance stays the cause while a few requests are overdue there', () => {
-  const text = `parts:
-  users: { is: clients, rate: 20/s, calls: lb, timeout: 30s }
-  lb: { is: balancer, policy: least-connections, calls: api }
-  api: { is: service, count: 2, work: 1ms }
-events: [{ at: 1s, pause: api-1 }]`;
-  const { recent, system } = measureAt(tapeOf(text), 5500);
-  expect([recent.onTime, system.cause?.instance]).toEqual([1, 'api-1']);
-});
-
-test('a replicated store from which its clients are cut off is not called slow', () => {
-  const text = `parts:
-  users: { is: clients, rate: 10/s, calls: store }
-  store: { is: raft, count: 3 }
-events: [{ at: 2s, cut: users-store-1 }, { at: 2s, cut: users-store-2 }, { at: 2s, cut: users-store-3 }]`;
-  expect(measureAt(tapeOf(text), 5500).system.cause).toMatchObject({ name: 'store', reason: 'cut-off' });
 });

@@ -16,24 +16,16 @@ const MOMENTS = 100;
 /** NaN for a dash. */
 const numberIn = (text = ''): number => Number.parseFloat(text.replaceAll(',', ''));
 
-function isContradictory(strip: ReturnType<typeof readStrip>, seconds: number): boolean {
-  const { state, detail, delay } = strip;
-  const rate = numberIn(strip.throughput);
-  const percent = numberIn(strip.reliability);
-  const [, count, all, fate] = /([\d,]+) of ([\d,]+) (failed|newly|done late)/.exec(state) ?? [];
-  const missed = fate === 'done late' ? '0' : count;
-  const [, more = '0'] = /, ([\d,]+) more (?:overdue|delayed)/.exec(state) ?? [];
-  const isInOutage = /^outage (since|ongoing)/.test(detail);
-  const edge = numberIn(/^outage \w+ (.*) s/.exec(detail)?.[1]);
+function isContradictory(strip: ReturnType<typeof readStrip>, hasEnded: boolean): boolean {
+  const { state, delay, sample, throughput, reliability } = strip;
+  const [rate, percent] = [numberIn(throughput), numberIn(reliability)];
+  const [, failed, all] = /^([\d,]+) of ([\d,]+) failed/.exec(state) ?? [];
   return [
-    state === 'Healthy' && (percent !== 100 || rate === 0 || isInOutage),
-    state === 'Stalled' && (rate !== 0 || percent > 0),
-    state === 'Idle' && (rate > 0 || percent >= 0 || isInOutage),
-    state.startsWith('Failing') && percent === 100,
-    Math.abs(100 - (100 * (numberIn(missed) + numberIn(more))) / numberIn(all) - percent) > 0.11,
-    state.endsWith('done late') && percent !== 100,
+    hasEnded && [delay, throughput, reliability].includes('–'),
+    state === 'Healthy' && (rate === 0 || (!sample && percent !== 100)),
+    state === 'Idle' && rate > 0,
+    !sample && percent > 100.11 - (100 * numberIn(failed)) / numberIn(all),
     delay === 'none done' && rate > 0,
-    edge > seconds,
   ].includes(true);
 }
 
@@ -49,7 +41,8 @@ function listContradictions(tape: Tape) {
     .flatMap((time) => {
       while (kernel.step(time));
       const strip = readStrip(tape, time, kernel);
-      return isContradictory(strip, time / 1e9) ? { time, ...strip } : [];
+      const { done, failed } = kernel.folds.headline(kernel.world, time)!;
+      return isContradictory(strip, done + failed > 0) ? { time, ...strip } : [];
     });
 }
 

@@ -3,10 +3,9 @@ import { nameUnit } from '../../../workers/analysis/runs/effect/words.ts';
 import { overdueWord, type HeadlineReading, type HeadlineSubject } from '../../../workers/core/model/headline.ts';
 import { MILLISECOND, SECOND } from '../../../workers/core/model/time.ts';
 import { countJudged } from '../../../workers/core/model/work/measure.ts';
-import { formatCount, formatNumber } from '../../base/i18n/format.ts';
+import { formatCount, formatDuration, formatNumber } from '../../base/i18n/format.ts';
 import { currentLanguage, translateOr, type Translate } from '../../base/i18n/text.ts';
 import { bandwidth, formatAmount, latency, writeAmount, type Amount } from '../charts/amounts.ts';
-import { periodName } from './state.ts';
 import type { RunHeadline } from './useHeadlines.ts';
 import { formatReliability } from '../../../workers/core/util/share.ts';
 
@@ -32,8 +31,12 @@ export type Figure = {
 
 export const inMilliseconds = (value: number): string => formatAmount(value * MILLISECOND, 'time');
 
-/** Whether the period has delays but nothing done. Such waits and timeouts would be mistaken for response times. */
-const hasOnlyWaits = ({ recent }: HeadlineReading): boolean => recent.done === 0 && recent.delayP99Ms !== null;
+/** The units on which delay and reliability rest. */
+const sampleOf = ({ lastUnits, recent }: HeadlineReading) => lastUnits ?? recent;
+
+/** Whether units have failed or are overdue, and none is done. Their waits would be mistaken for response times. */
+const hasNoneDone = (reading: HeadlineReading): boolean =>
+  sampleOf(reading).done === 0 && sampleOf(reading).reliability !== null;
 
 function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figure {
   return {
@@ -42,20 +45,19 @@ function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figu
     period,
     definition: text('headline.delay.definition', { span: text(`headline.${unit}.delay`) }),
     series: [
-      { name: 'p50', value: ({ recent }) => recent.delayP50Ms },
-      { name: 'p99', value: ({ recent }) => recent.delayP99Ms },
+      { name: 'p50', value: (reading) => sampleOf(reading).delayP50Ms },
+      { name: 'p99', value: (reading) => sampleOf(reading).delayP99Ms },
     ],
     format: inMilliseconds,
     shown(reading) {
-      const { recent } = reading;
-      if (hasOnlyWaits(reading)) return { number: text('headline.none-done'), unit: '' };
-      // A period with too few units for a rate has too few for a percentile.
-      if (recent.delayP99Ms === null || recent.throughputPerS === null) return null;
-      const amount = latency(recent.delayP99Ms * MILLISECOND);
+      const sample = sampleOf(reading);
+      if (hasNoneDone(reading)) return { number: text('headline.none-done'), unit: '' };
+      if (sample.delayP99Ms === null) return null;
+      const amount = latency(sample.delayP99Ms * MILLISECOND);
       // Where the slowest 1% still wait, their delay is not known yet.
-      return recent.overdue > countJudged(recent) / 100 ? { ...amount, number: `≥ ${amount.number}` } : amount;
+      return sample.overdue > countJudged(sample) / 100 ? { ...amount, number: `≥ ${amount.number}` } : amount;
     },
-    isAlarming: hasOnlyWaits,
+    isAlarming: hasNoneDone,
     formula: ({ delayMeanMs, overdueAfter }) =>
       delayMeanMs === null
         ? ''
@@ -69,6 +71,7 @@ function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figu
 function throughput({ unit }: HeadlineSubject, period: string, text: Translate): Figure {
   const perSecond = text(`headline.${unit}.rate`);
   const rate = (value: number): string => formatNumber(value, 3);
+  const rateNow = ({ recent, offered }: HeadlineReading) => (offered === 0 ? null : (recent.throughputPerS ?? 0));
   // A reading's own throughput ends at the last event whenever no work is open, which would leave out the pause since.
   const rateSoFar = ({ done, time }: HeadlineReading): string => rate((done * SECOND) / time || 0);
   return {
@@ -76,12 +79,9 @@ function throughput({ unit }: HeadlineSubject, period: string, text: Translate):
     name: text('headline.throughput'),
     period,
     definition: text('headline.throughput.definition'),
-    series: [
-      { name: '', value: ({ recent, offered }) => (offered > 0 && recent.done === 0 ? 0 : recent.throughputPerS) },
-    ],
+    series: [{ name: '', value: rateNow }],
     format: (value) => formatAmount(value, 'rate'),
-    shown: ({ recent }) =>
-      recent.throughputPerS === null ? null : { number: rate(recent.throughputPerS), unit: perSecond },
+    shown: (reading) => (reading.offered === 0 ? null : { number: rate(rateNow(reading)!), unit: perSecond }),
     isAlarming: ({ recent }) => recent.reliability === 0,
     formula: (reading) =>
       reading.offered === 0
@@ -100,11 +100,13 @@ function reliability({ unit }: HeadlineSubject, period: string, text: Translate)
     name: text(unit === 'packets' ? 'headline.packets-delivered' : 'headline.reliability'),
     period: text('headline.scope', { unit: nameUnit(unit)[currentLanguage()], period }),
     definition: text('headline.reliability.definition'),
-    series: [{ name: '', value: ({ recent }) => recent.reliability }],
+    series: [{ name: '', value: (reading) => sampleOf(reading).reliability }],
     format: formatReliability,
-    shown: ({ recent }) =>
-      recent.reliability === null ? null : { number: formatReliability(recent.reliability), unit: '' },
-    isAlarming: ({ recent }) => unit !== 'packets' && (recent.reliability ?? 1) < 1,
+    shown(reading) {
+      const share = sampleOf(reading).reliability;
+      return share === null ? null : { number: formatReliability(share), unit: '' };
+    },
+    isAlarming: (reading) => unit !== 'packets' && (sampleOf(reading).reliability ?? 1) < 1,
     formula(reading) {
       if (reading.reliability === null) return '';
       const formula = text('headline.reliability.formula', {
@@ -154,37 +156,36 @@ function totalFigure(id: string, metric: string, text: Translate): Figure {
   return figure.detail ? figure : { ...figure, shown };
 }
 
-/** The highest utilisation on the cards of a system. */
-function busiestPart(_reading: HeadlineReading, run?: RunHeadline): Amount | null {
-  const { parts = [], saturations = [] } = run?.system?.hasRates ? run.system : {};
-  // A part that is down or frozen is not busy, whatever it holds.
-  const running = parts.filter(({ name }) => saturations.some((each) => each.name === name && each.utilisation > 0));
-  const [busiest] = running.toSorted((a, b) => b.utilisation - a.utilisation);
-  const percent = Math.round(100 * (busiest?.utilisation ?? 0));
-  return busiest && percent > 0 ? { number: `${percent}%`, unit: busiest.name } : null;
-}
-
 /** A figure of the whole run says so where the strip has one like it for the last moments. */
 export function titleOfTotal(metric: string, name: string, text: Translate): string {
   return /delay|waitMean|throughput|reliability/i.test(metric) ? text('headline.overall', { name }) : name;
 }
 
-/** @param readings of each run, at the playhead */
+/** The window's length is the same all through a run. */
+export const periodName = ({ window }: HeadlineSubject, text: Translate): string =>
+  text('headline.last', { window: formatDuration(window) });
+
+/** Says that delay and reliability reach back beyond the window; empty if they do so in no run. */
+export function describeSample(readings: readonly HeadlineReading[], text: Translate): string {
+  const counts = readings.flatMap(({ lastUnits }) => (lastUnits ? lastUnits.done + lastUnits.failed : []));
+  return counts.length === 0 ? '' : text('headline.sample', { count: Math.max(...counts) });
+}
+
+/**
+ * The strip's three figures, and the protocol's key metric, which only the drawer shows.
+ * @param readings of each run, at the playhead
+ */
 export function figuresOf(
   subject: HeadlineSubject,
   readings: readonly HeadlineReading[],
   text: Translate,
 ): readonly Figure[] {
-  const { keyMetric, idleMetrics, window } = subject;
-  const period = [...new Set(readings.map(({ recent }) => periodName(recent.period, window, text)))].join(' / ');
-  const ofWork = [delay, throughput, reliability].map((figure) => figure(subject, period, text));
+  const { keyMetric, idleMetrics } = subject;
   const main =
     readings.some(({ offered }) => offered > 0) || idleMetrics.length === 0
-      ? ofWork.map((figure) => ({ ...figure, detail: figure.period }))
+      ? [delay, throughput, reliability].map((figure) => figure(subject, periodName(subject, text), text))
       : idleMetrics.map((metric) => totalFigure(metric, metric, text));
   if (keyMetric === null) return main;
   const key = totalFigure('key', keyMetric, text);
-  const detail = text('headline.mean', { period });
-  const load = subject.showsLoad && { name: text('headline.busiest'), detail, series: [], shown: busiestPart };
-  return [...main, { ...key, name: titleOfTotal(keyMetric, key.name, text), ...load }];
+  return [...main, { ...key, name: titleOfTotal(keyMetric, key.name, text) }];
 }

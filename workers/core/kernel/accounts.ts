@@ -34,7 +34,13 @@ import {
 import { deadlineOf } from '../model/work/judge.ts';
 import { measureWork, type MeasuredWork } from '../model/work/measure.ts';
 import { mergeOutages, type PartialOutage, type RunOutage } from '../model/work/outages.ts';
-import { listRecent, readAccount, type AccountReading, type GroupReading } from '../model/work/reading.ts';
+import {
+  listRecent,
+  measureLastUnits,
+  readAccount,
+  type AccountReading,
+  type GroupReading,
+} from '../model/work/reading.ts';
 import { stateAt, worstOf, type Period, type WorkState } from '../model/work/state.ts';
 import type { Json } from '../util/json.ts';
 import type { ClusterEntry } from './clusters.ts';
@@ -104,7 +110,6 @@ export function headlineSubject(scenario: Scenario, entries: readonly ProtocolEn
   return {
     unit: headline?.fansOut?.(scenario) ? 'deliveries' : (headline?.unit ?? 'packets'),
     keyMetric: keyed?.keyMetric ?? null,
-    ...(keyed?.system && { showsLoad: true }),
     ...(headline?.lacksOutcomes?.(scenario) && { lacksOutcomes: true }),
     listedMetrics: entries.toReversed().flatMap((entry) => listMetrics(scenario, entry)),
     idleMetrics,
@@ -316,7 +321,6 @@ function judgeRun([own, ...below]: readonly Reading[], unavailable: readonly Run
   const stalls = unavailable.map(({ from, to, cause }): Period => ({ from, to, cause, state: 'stalled' }));
   const hasAgreed = (own!.agreement?.value ?? null) !== null;
   return {
-    stalls,
     otherwise: hasAgreed ? 'healthy' : worstOf(groups.map(({ otherwise }) => otherwise)),
     periods: [...stalls, ...groups.flatMap(({ periods }) => periods)],
     outages: mergeOutages([
@@ -361,12 +365,14 @@ export function reportWork(
   const groups = [...namedGroups(readings)].map(([name, parts]) => {
     const periods = parts.flatMap((part) => part.periods);
     const otherwise = worstOf(parts.map((part) => part.otherwise));
-    const summary = summarise(parts, stateAt(periods, { time, state: otherwise }).state);
-    return { periods, summary: { name, ...summary, overdueAfter: longestDeadline(parts) } };
+    const ofGroup = summarise(parts, stateAt(periods, { time, state: otherwise }).state);
+    return { periods, summary: { name, ...ofGroup, overdueAfter: longestDeadline(parts) } };
   });
+  const summary = summarise(counted, state);
   return {
     headline: {
-      ...summarise(counted, state),
+      ...summary,
+      lastUnits: measureLastUnits(counted, summary.recent),
       time,
       since,
       lastDoneAt,
@@ -376,23 +382,12 @@ export function reportWork(
       agreement: own.agreement,
       metrics,
     },
-    groups: groups.map(({ summary }) => summary),
+    groups: groups.map((group) => group.summary),
     outages: run.outages,
     lacking: [own, ...needed].find(({ agreement }) => agreement?.value === null)?.agreement?.on ?? null,
-    ownPeriods: [...run.stalls, ...listOwnPeriods(counted)],
     periods: [
       ...run.periods.map((period) => ({ ...period, group: null })),
-      ...groups.flatMap(({ periods, summary }) => periods.map((period) => ({ ...period, group: summary.name }))),
+      ...groups.flatMap(({ periods, summary: { name } }) => periods.map((period) => ({ ...period, group: name }))),
     ],
   };
-}
-
-/** The periods of groups that share one throughput. The stall of one counts only if no other is served meanwhile. */
-function listOwnPeriods(groups: readonly GroupReading[]): Period[] {
-  const isUnservedIn = ({ from, to }: Period, { periods, tally }: GroupReading): boolean =>
-    (tally.history.lastDoneAt ?? 0) <= from ||
-    periods.some((own) => own.state === 'stalled' && own.from <= (to ?? Infinity) && from <= (own.to ?? Infinity));
-  return groups
-    .flatMap(({ periods }) => periods)
-    .filter((period) => period.state !== 'stalled' || groups.every((group) => isUnservedIn(period, group)));
 }

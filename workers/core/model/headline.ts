@@ -145,8 +145,6 @@ export interface Headline<Memory extends Json = Json> {
 export type HeadlineSubject = {
   readonly unit: HeadlineUnit;
   readonly keyMetric: string | null;
-  /** Set if that metric is a long mean of a system's load. The strip shows the load of its own period instead. */
-  readonly showsLoad?: true;
   readonly lacksOutcomes?: true;
   /** The metrics of the Metrics tab, each with its protocol, the highest layer first. */
   readonly listedMetrics: readonly { readonly layer: string; readonly name: string }[];
@@ -167,6 +165,8 @@ export function hasOngoingWork({ unit, resultMetrics }: HeadlineSubject): boolea
 /** The live metrics at one time: for the whole run so far, and for the trailing window. */
 export type HeadlineReading = LiveSummary & {
   readonly time: Nanoseconds;
+  /** Where the window holds too few units for a delay and a reliability: the last ones that have ended. */
+  readonly lastUnits: MeasuredWork | null;
   /** The time at which the run stalled, or began to fail or to fall behind; null while it is well. */
   readonly since: Nanoseconds | null;
   readonly lastDoneAt: Nanoseconds | null;
@@ -197,8 +197,6 @@ export type WorkReport = {
   readonly outages: readonly RunOutage[];
   /** The periods in which the run (`group` is null) and each group were unhealthy. */
   readonly periods: readonly (Period & { readonly group: string | null })[];
-  /** Those of the work that the headline counts, without the consumers and async callees behind it. */
-  readonly ownPeriods: readonly Period[];
   /** What the nodes do not agree on, in this layer or in one that it needs. */
   readonly lacking: Agreement['on'] | null;
 };

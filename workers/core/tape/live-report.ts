@@ -1,11 +1,11 @@
 /** The live metrics at the playhead. An outage is known only some time after it began, so the tape's end supplies them. */
 import type { PeriodStart } from '../kernel/folds.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { hasOngoingWork, type HeadlineReading, type RunOutage, type WorkReport } from '../model/headline.ts';
+import { hasOngoingWork, type RunOutage, type WorkReport } from '../model/headline.ts';
 import type { LargePart } from '../model/presentation/chart.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { isClearUntil } from '../model/work/judge.ts';
-import { hasEnoughForRate, windowBefore } from '../model/work/measure.ts';
+import { windowBefore } from '../model/work/measure.ts';
 import { joinOutages } from '../model/work/outages.ts';
 import { covers } from '../model/work/state.ts';
 import { tableValues } from '../util/table.ts';
@@ -27,12 +27,6 @@ function* findStart(tape: Tape, from: Nanoseconds) {
   return start;
 }
 
-/** The last start or end of an outage up to a time, or 0. An end only for lack of work does not count. */
-function findLastEdge(outages: readonly RunOutage[], time: Nanoseconds): Nanoseconds {
-  const changes = outages.flatMap(({ from, to, hasStopped }) => (hasStopped ? [from] : [from, to ?? Infinity]));
-  return changes.reduce((last, change) => (change <= time ? Math.max(last, change) : last), 0);
-}
-
 /** An outage that the tape's end knows, as it stood at an earlier report: with those counts, and perhaps not over. */
 function outageSoFar(
   { from, to, cause, hasStopped, groups: all }: RunOutage,
@@ -52,44 +46,17 @@ function outageSoFar(
   return { ...joinOutages([{ ...begun, failed: 0, late: 0, overdue: 0, groups }, ...known]), ...begun, groups };
 }
 
-/**
- * Omits the recent figures that are not known yet: the throughput before any work, or in a period that has just begun
- * and has too few units; and the reliability of an outage whose bad units all still wait.
- */
-function withoutUnknown(headline: HeadlineReading, hasJustBegun: boolean, isInOutage: boolean): HeadlineReading {
-  const { recent, offered } = headline;
-  const isUnknown = offered === 0 || (hasJustBegun && !hasEnoughForRate(recent));
-  const rate = recent.done === 0 ? 0 : recent.throughputPerS;
-  const reliability = isInOutage && recent.onTime === 1 ? null : recent.reliability;
-  return { ...headline, recent: { ...recent, throughputPerS: isUnknown ? null : rate, reliability } };
-}
-
-/**
- * The work report at the playhead, with the outages that the tape's end knows in hindsight. Its recent figures never
- * reach back across the start or the end of an outage, so they mix no good times with bad.
- */
+/** The work report at the playhead, with the outages that the tape's end knows in hindsight. */
 export function* reportLive(tape: Tape, { world, folds }: Kernel, time: Nanoseconds): Pausable<WorkReport> {
-  const atPlayhead = folds.report(world, time)!;
-  // A finite job has a result, and no outages.
-  if (folds.subject.resultMetrics) return { ...atPlayhead, outages: [] };
-  const { outages, periods, ownPeriods } = tape.reportAtEnd(time)!;
-  const begun = outages.filter(({ from }) => from <= time);
-  const hindsight = { periods, ownPeriods, outages: begun.map((outage) => outageSoFar(outage, atPlayhead, periods)) };
-  const present = ownPeriods.filter((period) => covers(period, time));
-  const stalls = present.filter(({ state }) => state === 'stalled');
-  // A stall shows from the last answer on, unless other work is still being answered.
-  const lastDoneAt = atPlayhead.headline.lastDoneAt ?? -1;
-  const isSilent = stalls.some(({ from, countsFrom = 0 }) => time >= countsFrom && lastDoneAt <= (from + time) / 2);
-  const silentFrom = isSilent ? lastDoneAt + 1 : 0;
-  const stateSince = Math.min(time, Math.max(findLastEdge(hindsight.outages, time), silentFrom));
-  const recentFrom = Math.max(stateSince, windowBefore(time, folds.subject.window));
+  const { subject } = folds;
   // The packets of a large network are not worth a replay.
-  const report = hasOngoingWork(folds.subject)
-    ? folds.report(world, time, yield* findStart(tape, recentFrom))!
-    : atPlayhead;
-  const { recent } = report.headline;
-  const hasJustBegun = stateSince > 0 && stateSince === recent.period.from && !(stalls.length > 0 && recent.done === 0);
-  return { ...report, ...hindsight, headline: withoutUnknown(report.headline, hasJustBegun, present.length > 0) };
+  const start = hasOngoingWork(subject) ? yield* findStart(tape, windowBefore(time, subject.window)) : undefined;
+  const report = folds.report(world, time, start)!;
+  // A finite job has a result, and no outages.
+  if (subject.resultMetrics) return { ...report, outages: [] };
+  const { outages, periods } = tape.reportAtEnd(time)!;
+  const begun = outages.filter(({ from }) => from <= time);
+  return { ...report, periods, outages: begun.map((outage) => outageSoFar(outage, report, periods)) };
 }
 
 /** Whether all work that was offered by a time is scored, and can be part of no outage that is still unknown. */
@@ -127,6 +94,7 @@ export function* measureLive(
   return {
     work,
     system: start ? folds.system(world, start, work) : null,
+    conditions: folds.conditions(world, time).filter(({ to }) => to === null),
     metrics: folds.metricValues(world, time, start),
     ...folds.chartReading(world, worldView, time, start, parts),
   };

@@ -7,7 +7,7 @@ import { Tape } from '../../../../workers/core/tape/tape.ts';
 import { finish } from '../../../../workers/dev/testing/small.ts';
 import { registry } from '../../../../workers/protocols/registry.ts';
 import { translate } from '../../../base/i18n/text.ts';
-import { figuresOf } from '../figures.ts';
+import { describeSample, figuresOf } from '../figures.ts';
 import { describeState } from '../state.ts';
 
 export function computeTape(scenario: Scenario, until: Nanoseconds): Tape {
@@ -28,13 +28,14 @@ export function readStrip(
   const figures = figuresOf(kernel.folds.subject, [report.headline], translate);
   const shown = (id: string) => spaced(figures.find((figure) => figure.id === id)?.shown(report.headline)?.number);
   const hasErrors = kernel.world.violations.length + kernel.world.losses.length > 0;
-  const { word, counts, detail } = describeState(report, hasErrors, translate);
+  const { words, look } = describeState(report, hasErrors, translate);
   return {
     period: spaced(figures[0]!.period),
     delay: shown('delay'),
     throughput: shown('throughput'),
     reliability: shown('reliability'),
-    state: spaced([word, counts].filter(Boolean).join(', ')),
-    detail: spaced(detail),
+    state: spaced(words),
+    look,
+    sample: describeSample([report.headline], translate),
   };
 }

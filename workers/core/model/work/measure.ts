@@ -86,9 +86,3 @@ export function measureWork(groups: readonly Outcomes[], period: Span): Measured
 
 /** The start of the window that ends at `time`. It omits its first instant, or periodic work would count twice. */
 export const windowBefore = (time: Nanoseconds, window: Nanoseconds): Nanoseconds => Math.max(0, time - window + 1);
-
-export const isCutShort = ({ from, to }: Span, window: Nanoseconds): boolean => from > windowBefore(to, window);
-
-/** A period that is cut short gives a rate once this many units have ended in it. */
-const RATE_UNITS_MIN = 10;
-export const hasEnoughForRate = ({ done, failed }: WorkCounts): boolean => done + failed >= RATE_UNITS_MIN;

@@ -14,11 +14,19 @@ import {
 } from './account.ts';
 import { outcomeOf, type UnitState } from './counts.ts';
 import { advance, copyHistory, countOverdue, DEADLINE_MIN, deadlineOf, judge, type Units } from './judge.ts';
-import { outcomesSince, type Outcomes, type WorkCounts } from './measure.ts';
+import { noDelays, withDelays } from './delays.ts';
+import {
+  countJudged,
+  measureWork,
+  type MeasuredWork,
+  outcomesSince,
+  type Outcomes,
+  type WorkCounts,
+} from './measure.ts';
 import { causeOf, periodsOf, type RunOutage } from './outages.ts';
 import type { GroupOutage, Span } from './score.ts';
 import type { Period, WorkState } from './state.ts';
-import { noTotals, SLOTS, windowIndex, windowStart, type Tally, type TotalsBefore } from './tally.ts';
+import { SAMPLE_MIN, noTotals, SLOTS, windowIndex, windowStart, type Tally, type TotalsBefore } from './tally.ts';
 
 /**
  * One group of clients or consumers, over the `whole` run and the `recent` period. Of the overdue units, `recent` has
@@ -160,6 +168,37 @@ export function listRecent(groups: readonly GroupReading[]): Outcomes[] {
   return groups.map(({ recent, whole, outages }) =>
     isSilent && outages.at(-1)?.to === null ? { ...recent, waits: whole.waits } : recent,
   );
+}
+
+/**
+ * The last `SAMPLE_MIN` units that have ended, with those that have become overdue since the first of them. Null if the
+ * recent period has enough units of its own, or there are no earlier ones.
+ */
+export function measureLastUnits(groups: readonly GroupReading[], recent: MeasuredWork): MeasuredWork | null {
+  if (countJudged(recent) >= SAMPLE_MIN) return null;
+  const time = recent.period.to;
+  const all = groups.flatMap(({ tally }) => tally.lastEnded);
+  const ended = all.sort((a, b) => a.time - b.time).slice(-SAMPLE_MIN);
+  if (ended.length <= recent.done + recent.failed) return null;
+  const from = ended[0]!.time;
+  const waits = listOverdueWaits(
+    groups.flatMap(({ open }) => open.filter(({ overdueAt }) => overdueAt >= from)),
+    time,
+  );
+  const done = ended.filter(({ isDone }) => isDone).length;
+  const delays = withDelays(
+    noDelays,
+    ended.flatMap(({ delay }) => delay ?? []),
+  );
+  const counts = {
+    offered: ended.length,
+    done,
+    late: 0,
+    failed: ended.length - done,
+    overdue: waits.length,
+    pending: 0,
+  };
+  return measureWork([{ ...counts, delays, waits }], { from, to: time });
 }
 
 /** For each time window from time 0 on: how many requests or messages began in it, and how they have turned out. */

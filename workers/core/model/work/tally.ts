@@ -36,7 +36,15 @@ export type TotalsBefore = Totals & { readonly overdue: number };
 /** `delayMax` is the longest delay since the slot began. */
 type Slot = TotalsBefore & { readonly slot: number; readonly delayMax: Nanoseconds };
 
+/** A unit that has ended. A failure has a delay only if it was a timeout, or came after the deadline. */
+export type EndedUnit = { readonly time: Nanoseconds; readonly isDone: boolean; readonly delay: Nanoseconds | null };
+
+/** A window with fewer ended units than this is too small a sample for a delay or a share. */
+export const SAMPLE_MIN = 20;
+
 export type Tally = Totals & {
+  /** The last `SAMPLE_MIN` units that have ended, the oldest first. */
+  readonly lastEnded: EndedUnit[];
   readonly history: Readonly<History>;
   /** The longest time between two units that were done. */
   readonly pauseMax: Nanoseconds;
@@ -60,7 +68,7 @@ export function windowStart(time: Nanoseconds, window: Nanoseconds): Nanoseconds
 
 export function emptyTally(terms: Terms, now: Nanoseconds): Tally {
   const history = emptyHistory(terms, now);
-  return copyTally({ ...noTotals, history, pauseMax: 0, slots: [], offeredIn: [], failedIn: [] });
+  return copyTally({ ...noTotals, lastEnded: [], history, pauseMax: 0, slots: [], offeredIn: [], failedIn: [] });
 }
 
 /** Copies field by field, so that all tallies have one hidden class. */
@@ -70,7 +78,8 @@ export function copyTally(tally: Tally): Tally {
   const offeredIn = tally.offeredIn.slice();
   const failedIn = tally.failedIn.slice();
   const history = copyHistory(tally.history);
-  return { offered, done, late, failed, delays, history, pauseMax, slots, offeredIn, failedIn };
+  const lastEnded = tally.lastEnded.slice();
+  return { offered, done, late, failed, delays, lastEnded, history, pauseMax, slots, offeredIn, failedIn };
 }
 
 /**
@@ -145,7 +154,9 @@ export class TallyDraft {
     const { tally } = this;
     const { since } = units;
     this.#countFailed(since, count);
-    if (how === 'timeout' || this.isOverdue(units)) this.#countDelay(this.#now - since, count);
+    const delay = how === 'timeout' || this.isOverdue(units) ? this.#now - since : null;
+    if (delay !== null) this.#countDelay(delay, count);
+    this.#remember(false, delay, count);
     recordEnd(tally.history, units, count, how === 'loss' ? 'lost' : 'failed', this.#now);
   }
 
@@ -157,6 +168,10 @@ export class TallyDraft {
     const { since } = units;
     const isLate = isDone && this.isOverdue(units);
     this.#countFailed(since, -count);
+    const { lastEnded } = this.tally;
+    for (let at = lastEnded.length - 1, left = count; at >= 0 && left > 0; at--) {
+      if (!lastEnded[at]!.isDone) left -= lastEnded.splice(at, 1).length;
+    }
     recount(this.tally.history, since, -count, isLate ? count : 0);
     if (!isDone) return this.#countOffered(since, -count);
     this.#countDone(since, isLate);
@@ -172,8 +187,10 @@ export class TallyDraft {
   countPacket(delay: Nanoseconds | null): void {
     const { tally } = this;
     tally.offered++;
-    if (delay === null) tally.failed++;
-    else {
+    if (delay === null) {
+      tally.failed++;
+      this.#remember(false, null, 1);
+    } else {
       this.#countDone(this.#now - delay, false);
       tally.history.lastDoneAt = this.#now;
     }
@@ -205,6 +222,14 @@ export class TallyDraft {
     this.tally.done++;
     if (isLate) this.tally.late++;
     this.#countDelay(this.#now - since, 1);
+    this.#remember(true, this.#now - since, 1);
+  }
+
+  #remember(isDone: boolean, delay: Nanoseconds | null, count: number): void {
+    const { lastEnded } = this.tally;
+    for (let unit = 0; unit < count && unit < SAMPLE_MIN; unit++) {
+      if (lastEnded.push({ time: this.#now, isDone, delay }) > SAMPLE_MIN) lastEnded.shift();
+    }
   }
 
   #countDelay(delay: Nanoseconds, count: number): void {
