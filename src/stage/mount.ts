@@ -1,3 +1,4 @@
+import type { ConditionPeriod } from '../../workers/core/model/condition.ts';
 import type { Frame, Session, SessionState } from '../run/state/types.ts';
 import type { LinkId, NodeId } from '../../workers/core/model/topology.ts';
 import { translate } from '../base/i18n/text.ts';
@@ -32,6 +33,7 @@ export type MountedStage = {
   preview(links: readonly LinkId[]): void;
   /** Reports the areas of the run's name, the chips, the tools and the legend, for the drawing to avoid. */
   setControls(boxes: readonly Box[]): void;
+  showConditions(conditions: readonly ConditionPeriod[]): void;
   readonly scene: Scene;
   /** Builds the context for gestures and keys. The caller passes the factory, which is loaded lazily. */
   connect(makeContext: (parts: StageParts) => StageContext): StageContext;
@@ -119,6 +121,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
   return {
     redraw,
     connect: (makeContext) => (context = makeContext(parts)),
+    showConditions: (conditions) => picture.showConditions(conditions),
     fit: () => arrangement.fit(),
     agreement: () => picture.versions.agreement(),
     preview(list) {

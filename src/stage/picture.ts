@@ -1,4 +1,5 @@
 import { withoutHidden } from '../run/frames/hidden.ts';
+import type { ConditionPeriod } from '../../workers/core/model/condition.ts';
 import type { Frame, Session, SessionState } from '../run/state/types.ts';
 import type { PacketId } from '../../workers/core/model/packet.ts';
 import type { Scenario } from '../../workers/core/model/scenario.ts';
@@ -93,6 +94,8 @@ export class StagePicture {
   private readonly regions;
   private readonly clients;
   private readonly keyStep;
+  private readonly conditionLabels;
+  private conditions: readonly ConditionPeriod[] = [];
 
   constructor(parts: PictureParts) {
     const { root, layers, session } = parts;
@@ -124,11 +127,21 @@ export class StagePicture {
     this.keyStep = lazy(null, async () =>
       (await import('./overlays/key-step/key-step.ts')).mountKeyStep(root, layers, session),
     );
+    this.conditionLabels = lazy(null, async () =>
+      (await import('./overlays/conditions/conditions.ts')).mountConditions(layers.links, () => this.conditions),
+    );
     this.links = mountLinks(layers.links);
     this.packets = mountPackets(layers.packets, layers.moving.links, parts.redraw);
     this.over = mountOverlay(layers.all);
     this.colours = watchTokens(root, stageTokens, parts.redraw);
     this.describe = describer(parts.described);
+  }
+
+  showConditions(conditions: readonly ConditionPeriod[]): void {
+    if (conditions.length + this.conditions.length === 0) return;
+    this.conditions = conditions;
+    this.conditionLabels.want();
+    this.parts.redraw();
   }
 
   /** Lifts a dragged node and its links into separate layers. Null puts them back. */
@@ -292,7 +305,16 @@ export class StagePicture {
       return isOpening;
     });
     if (state.litStep) this.keyStep.want();
-    const layers = [search, this.keyStep, this.clients, this.groups, this.gossip, this.arrows, this.regions];
+    const layers = [
+      search,
+      this.keyStep,
+      this.clients,
+      this.groups,
+      this.gossip,
+      this.arrows,
+      this.regions,
+      this.conditionLabels,
+    ];
     const layerLabels = layers.flatMap((layer) => layer?.draw(scene, frame, size) ?? []);
     return cuts ? [...layerLabels, cuts.labelsOf(this.splits, frame, scene, appearance)] : layerLabels;
   }

@@ -105,9 +105,9 @@ export function summaryOf(scenario: Scenario, kernel: Kernel, digest: string | n
     groups: Object.fromEntries(groups.map((group) => [group.name, publishedSummary(group)])),
     metrics: folds.metricValues(world, time),
     drops: world.drops,
-    ...(system && { parts: system.parts }),
-    bottleneck: system?.bottleneck?.name ?? null,
-    ...(system?.bottleneck?.instance !== undefined && { bottleneckInstance: system.bottleneck.instance }),
+    ...(system && { parts: system.parts, places: system.places }),
+    bottleneck: system?.limit?.name ?? null,
+    ...(system?.limit?.instance !== undefined && { bottleneckInstance: system.limit.instance }),
     expectations: judgeRun(kernel, time),
   };
 }

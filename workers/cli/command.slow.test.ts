@@ -136,6 +136,7 @@ describe('run', () => {
       'sometimes',
       'headline',
       'outages',
+      'conditions',
       'groups',
       'metrics',
       'drops',
@@ -157,8 +158,8 @@ describe('run', () => {
     expect(await summary(file, '--no-digest')).toEqual({ ...(await summary(file)), digest: null });
   });
 
-  test('is a table for people', async () => {
-    const { out } = await say(['run', squareFile()]);
+  test('--verbose adds a table of all counters', async () => {
+    const { out } = await say(['run', squareFile(), '--verbose']);
     expect(out).toMatch(
       /\n\nscenario +square\nseed +5\nevents +\d+\ntime +[\d.]+ s\ndigest +[0-9a-f]{64}\nviolations +none\ndrops +none\n/,
     );

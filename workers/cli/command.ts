@@ -186,7 +186,8 @@ function addRunning({ command, lazily }: Adding): void {
     )
     .option('--steps', 'print the protocol’s tables of steps, as textbooks write them, in place of the summary')
     .option('--format <name>', FORMAT)
-    .option('--no-digest', 'leave out the digest, which is faster')
+    .option('--verbose', 'print every line, the digest and all counters')
+    .option('--no-digest', 'leave the digest out of --json and --verbose, which is faster')
     .action(lazily(async () => (await import('./commands/run/run.ts')).run));
   command(
     'routes <graph>',

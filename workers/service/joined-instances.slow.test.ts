@@ -34,7 +34,7 @@ function measure(scenario: Scenario) {
   const work = (node: string, from = 0, to = Infinity): number =>
     run.notes('service.work').filter((note) => note['node'] === node && note.second >= from && note.second < to).length;
   const { folds, world } = run.kernel;
-  const bottleneck = folds.system(world, 'whole', folds.report(world)!)!.bottleneck?.reason;
+  const bottleneck = folds.system(world, 'whole', folds.report(world)!)!.limit?.reason;
   return { ...run, work, bottleneck, failed: run.notes('service.fail').length, world: run.kernel.worldView };
 }
 

@@ -34,7 +34,7 @@ type Props = {
   readonly session: Session;
   readonly deferredUi: Pick<
     typeof DeferredUi,
-    'mountInput' | 'StageChips' | 'StageKey' | 'StageRoute' | 'BrokenRoutes' | 'StageTools'
+    'mountInput' | 'StageChips' | 'StageKey' | 'StageRoute' | 'StageConditions' | 'BrokenRoutes' | 'StageTools'
   >;
   /** Rendered before the chips. */
   readonly children?: ReactNode;
@@ -43,7 +43,7 @@ type Props = {
 /** The network of a run, and the few controls over it. The drawing itself is made outside React. */
 export function Stage({
   session,
-  deferredUi: { mountInput, StageChips, StageKey, StageRoute, BrokenRoutes, StageTools },
+  deferredUi: { mountInput, StageChips, StageKey, StageRoute, StageConditions, BrokenRoutes, StageTools },
   children,
 }: Props): ReactNode {
   const language = useLanguage();
@@ -94,6 +94,7 @@ export function Stage({
       {session.store.getState().info.scenario.runs ? <Hints session={session} /> : null}
       {session.store.getState().info.loads ? <StageLoads session={session} stage={element} /> : null}
       {showsRoute ? <StageRoute session={session} stage={element} /> : null}
+      <StageConditions session={session} stage={stage} />
       {asks ? <StageWay session={session} stage={element} /> : null}
       <div ref={controls} className="stagetop">
         <div className="stagestate">

@@ -18,3 +18,4 @@ export { keepFocus } from './keep-focus.ts';
 export { followFaults } from '../../run/session/follow-faults.ts';
 export { BrokenRoutes } from '../../panels/consequence/BrokenRoutes.tsx';
 export { StageView } from '../../panels/stage-view/StageView.tsx';
+export { StageConditions } from '../../stage/overlays/conditions/StageConditions.tsx';

@@ -32,6 +32,7 @@ export const placeholders: typeof DeferredUi = {
   StageKey: nothing,
   BrokenRoutes: nothing,
   StageRoute: nothing,
+  StageConditions: nothing,
   StageTable: nothing,
   StageView: nothing,
   StageTools: nothing,

@@ -12,7 +12,7 @@ import { measureWork, outcomesSince } from '../../core/model/work/measure.ts';
 import { noTotals, type Totals } from '../../core/model/work/tally.ts';
 import { judgeRun, readFigures } from '../figures.ts';
 import { measuredAt, nextEventBy, usualEnd, type End } from '../run-to-end.ts';
-import { writeBottleneck } from '../../protocols/systems/service/load/words.ts';
+import { describeFailures } from '../../protocols/systems/service/load/words.ts';
 import { WorkRecorder } from '../runs/recorder.ts';
 import { kernelOf } from '../runs/run.ts';
 import { headlineMetrics } from './report/points.ts';
@@ -157,14 +157,14 @@ function measureSeed(scenario: Scenario, registry: Registry, method: SweepMethod
     typeof value === 'string' ? [] : [[parseExpectation(text)!.name, value] as const],
   );
   const report = kernel.folds.report(kernel.world, time)!;
-  const { bottleneck, cause, limit, warning } = kernel.folds.system(kernel.world, 'whole', report) ?? {};
+  const system = kernel.folds.system(kernel.world, 'whole', report);
+  const limit = system?.limit;
   const missed = judged.filter(({ met }) => !met).map(({ text }) => text);
   if (missed.length === 0 && method.start && expectsUsual(scenario)) missed.push(...listUnserved(kernel));
   const steady = isSteady(measured.map(({ delays }) => ({ count: delays.histogram.count, sum: delays.sum })));
   const measurement = {
     ...(capacity && { capacity: { ...capacity, isWarmed, ...(limit && { limit: limit.name }) } }),
-    ...(bottleneck && { bottleneck: bottleneck.name }),
-    ...(cause && warning && { cause: writeBottleneck(warning) }),
+    ...(system && (describeFailures(system) ?? (limit && { bottleneck: limit.name }))),
     ...(recorder && { work: recorder.read(time) }),
     metrics: {
       ...readAsked(kernel, time, method),

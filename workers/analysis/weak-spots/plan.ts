@@ -94,7 +94,7 @@ function describeOutage(kernel: Kernel, report: WorkReport, from: Nanoseconds): 
   const states = report.periods.flatMap(({ to, state }) => (to === null || to > from ? state : []));
   const state = outageStates.find((each) => states.includes(each)) ?? 'falling-behind';
   if (state === 'falling-behind' && new CapacityRun(kernel).judge(report.headline.time).hasKeptUp) return null;
-  return { state, bottleneck: kernel.folds.system(kernel.world, 'whole', report)?.bottleneck?.name ?? null };
+  return { state, bottleneck: kernel.folds.system(kernel.world, 'whole', report)?.limit?.name ?? null };
 }
 
 /** @param kernel paused just before the period */

@@ -138,7 +138,7 @@ test('--shrink leaves one cut of a broadcast that loses a message, and the recor
   expect([digest, playhead]).toEqual([report.digest, report.events - 1]);
   const replayed = await say(['replay', file]);
   expect(replayed).toMatchObject({ status: 0, out: expect.stringContaining('maelstrom.valid still happens') });
-  const lossy = await say(['run', file, '--set', 'nemesis=loss', '--set', 'timeLimit=3s']);
+  const lossy = await say(['run', file, '--set', 'nemesis=loss', '--set', 'timeLimit=3s', '--verbose']);
   expect(lossy.out).toMatch(/^drops .*loss/m);
 });
 

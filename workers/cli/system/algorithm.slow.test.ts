@@ -149,7 +149,7 @@ test.each(Object.entries(ways))(
 
 test('a run that an error has halted does not say that nothing is violated', async () => {
   const file = ways['as a module'](ring.replace('start(self) {', 'start(self) {\n    self.random(0);'));
-  const { status, out } = await say(['run', file]);
+  const { status, out } = await say(['run', file, '--verbose']);
   expect(status).toBe(2);
   expect(out).toMatch(/^Halted by an error at 0 s/);
   expect(out).toMatch(/^violations +unknown$/m);

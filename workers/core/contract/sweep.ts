@@ -81,7 +81,7 @@ export type Measurement = {
   readonly pooled?: readonly JudgedExpectation[];
   /** What the run has left unchecked, in English sentences. */
   readonly gaps?: readonly string[];
-  /** For a system of services: the place of its cause, or else its limit; and the cause in words. */
+  /** For a system of services: the place at which most requests failed, with that count in words; or else its limit. */
   readonly bottleneck?: string;
   readonly cause?: InEachLanguage;
   /** In a search for capacity: the busiest component's load as a fraction of its capacity, and the run's end. */

@@ -1,4 +1,5 @@
 /** What the page reads from a tape (a run's sequence of events): chunks of events, a summary, and measurements. */
+import type { ConditionPeriod } from '../model/condition.ts';
 import type { JudgedExpectation } from '../model/expectation.ts';
 import type { SystemLoad } from '../model/presentation/system.ts';
 import type { HeadlineReading, RunOutage, WorkCounts, WorkReport } from '../model/headline.ts';
@@ -219,6 +220,8 @@ export type Measures = ChartReading & {
   readonly work?: WorkReport | null;
   /** The load on each component of a system of services, over the most recent time window. */
   readonly system?: SystemLoad | null;
+  /** Those that hold at this time. */
+  readonly conditions?: readonly ConditionPeriod[];
   readonly expectations?: readonly JudgedExpectation[];
   /** For each time window from time 0 on: how many requests or messages began in it, and how they have turned out. */
   readonly windows?: readonly WorkCounts[];

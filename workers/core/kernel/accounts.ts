@@ -369,10 +369,11 @@ export function reportWork(
     return { periods, summary: { name, ...ofGroup, overdueAfter: longestDeadline(parts) } };
   });
   const summary = summarise(counted, state);
+  const lastUnits = measureLastUnits(counted, summary.recent);
   return {
     headline: {
       ...summary,
-      lastUnits: measureLastUnits(counted, summary.recent),
+      lastUnits: lastUnits && withKnownShares(lastUnits, subject),
       time,
       since,
       lastDoneAt,

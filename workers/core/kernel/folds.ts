@@ -8,7 +8,6 @@ import type { SystemFold, SystemLoad, SystemTimes } from '../model/presentation/
 import type { ConditionPeriod } from '../model/condition.ts';
 import type { TapeEvent } from '../model/event.ts';
 import type { HeadlineReading, HeadlineSubject, WorkCounts, WorkReport } from '../model/headline.ts';
-import { unavailableUntil } from '../model/work/account.ts';
 import { sumOutcomes, type Outcomes } from '../model/work/measure.ts';
 import { countByWindow, type AccountReading } from '../model/work/reading.ts';
 import type { Invariant, WorldView, Metric } from '../model/invariant.ts';
@@ -279,19 +278,9 @@ export class Folds {
   system(world: World, period: 'whole' | PeriodStart, report: WorkReport): SystemLoad | null {
     if (!this.#system) return null;
     const { time } = report.headline;
-    const leaderless = new Map(
-      this.accounts(world).flatMap(({ account: { entry }, kept }) => {
-        const latest = unavailableUntil(kept.account, time).at(-1);
-        return world.processes
-          .filter((process) => process.name === entry?.protocol.name)
-          .map(({ node }) => world.nodes[node]!.spec.id)
-          .flatMap((id) => (latest && (entry?.nodes?.has(id) ?? true) ? [[id, latest.to ?? Infinity] as const] : []));
-      }),
-    );
     const regions = new Map(world.nodes.flatMap(({ spec }) => (spec.region ? [[spec.id, spec.region]] : [])));
-    const { faults } = this.accounts(world)[0]!.kept.account;
     const worldView = new KernelWorldView(world);
-    const query = { time, ...this.#systemTimes, worldView, report, faults, leaderless, regions };
+    const query = { time, ...this.#systemTimes, worldView, report, regions };
     const value = this.#recorded(world, this.#system);
     if (period === 'whole') return this.#system.read(value, { ...query, period });
     const before = { value: this.#recorded(period.world, this.#system), worldView: new KernelWorldView(period.world) };

@@ -14,13 +14,13 @@ export function runYaml(text: string, keys: readonly string[] = [], set: JsonObj
   );
   const { folds, world } = run.kernel;
   const report = folds.report(world)!;
-  const { cause, limit, bottleneck } = folds.system(world, 'whole', report)!;
+  const { places, limit } = folds.system(world, 'whole', report)!;
   return {
     ...run,
     report,
-    cause,
+    places,
     limit,
-    bottleneck,
+    conditions: folds.conditions(world),
     group: (name: string) => report.groups.find((group) => group.name === name)!,
     part: (name: string) => run.parts.find((part) => part.name === name)!,
   };

@@ -7,7 +7,8 @@ import type { useMeasures } from '../../../run/state/measures.ts';
 import type { Frame } from '../../../run/state/types.ts';
 import { defaultsOf } from '../../../../workers/core/model/setting.ts';
 import { isObject, type JsonObject } from '../../../../workers/core/util/json.ts';
-import { hasText, useText, type Translate } from '../../../base/i18n/text.ts';
+import { currentLanguage, hasText, useText, type Translate } from '../../../base/i18n/text.ts';
+import { identifyCondition } from '../../../../workers/core/model/condition.ts';
 import { listFaults } from '../../gestures/commands.ts';
 import { classes } from '../../scene/classes.ts';
 import { kindOf, partsOf } from './document.ts';
@@ -64,11 +65,18 @@ function countInstances({ editing, form, frame, card }: Props, showsWeakSpots: b
   return ids.filter((id) => !isMonitor(form, id)).length;
 }
 
-/** Whether the cause or limit is this card's part and, if it is one instance, lies in this card's region. */
+/** Whether the limit is this card's part and, if it is one instance, lies in this card's region. */
 function hasBottleneck({ card, frame, measures }: Props): boolean {
-  const { kind, name, instance } = measures?.system?.bottleneck ?? {};
+  const { kind, name, instance } = measures?.system?.limit ?? {};
   const region = frame?.nodes.find(({ spec }) => spec.id === instance)?.spec.region ?? card.region;
   return kind === 'part' && name === card.part && region === card.region;
+}
+
+/** The conditions of the card's part that stand at one of its own nodes. */
+function listConditions({ measures, card }: Props, instances: readonly string[]) {
+  return (measures?.conditions ?? []).filter(
+    ({ part, nodes }) => part === card.part && nodes.some((node) => instances.includes(node)),
+  );
 }
 
 /** A part in the diagram: its name, kind and state, and as many details as the zoom has room for. */
@@ -86,7 +94,15 @@ export function PartCard(
   // A name of two lines leaves no room for a figure.
   const isFull = wrapName(part).length > 1 && path.length + failed.length === 0;
   const length = countInstances(props, Boolean(marks));
+  const conditions = marks
+    ? []
+    : listConditions(
+        props,
+        nodes.map(({ spec }) => spec.id),
+      );
+  const language = currentLanguage();
   const states = {
+    hascondition: conditions.length > 0,
     several: length > 1,
     bottleneck: !marks && hasBottleneck(props),
     crashed: !marks && crashed > 0,
@@ -110,6 +126,11 @@ export function PartCard(
         <span className="cardlines">
           <Heading {...props} length={length} isBottleneck={states.bottleneck} />
           {part === findWaiting(path, form) ? <PendingCalls {...props} callee={path.at(-1)!} /> : null}
+          {conditions.map((condition) => (
+            <span key={identifyCondition(condition)} className="condition" title={condition.text[language]}>
+              {condition.label[language]}{' '}
+            </span>
+          ))}
           {figure && !isFull ? <strong>{figure}</strong> : state}
         </span>
       </button>
@@ -183,7 +204,7 @@ function Heading(props: Props & { readonly length: number; readonly isBottleneck
       </b>
       {count ? <span> {count}</span> : null}
       <span className="unseen">
-        , {kindName(kind?.name ?? '')}, {isBottleneck ? `${text(bottleneckWord(props))}, ` : null}
+        , {kindName(kind?.name ?? '')}, {isBottleneck ? `${text('system.limit')}, ` : null}
       </span>
     </span>
   );
@@ -258,8 +279,4 @@ export function PartDetails(props: Props): ReactNode {
       </span>
     </>
   );
-}
-
-function bottleneckWord({ measures }: Props) {
-  return measures?.system?.cause ? 'system.cause' : 'system.limit';
 }

@@ -51,7 +51,6 @@ export const texts = {
   'system.rolling-restart': 'Rolling restart',
   'system.rolling-restart.abrupt': 'Without draining',
   'system.busy': '{percent}% busy',
-  'system.cause': 'cause',
   'system.limit': 'limit',
   'system.waiting': 'queue {count}',
   'system.backlog': 'backlog {count}',

@@ -50,7 +50,6 @@ export const texts = {
   'system.rolling-restart': '滚动重启',
   'system.rolling-restart.abrupt': '不排空就重启',
   'system.busy': '利用率 {percent}%',
-  'system.cause': '原因',
   'system.limit': '瓶颈',
   'system.waiting': '排队 {count}',
   'system.backlog': '积压 {count}',

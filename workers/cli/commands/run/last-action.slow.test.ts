@@ -201,12 +201,6 @@ test('without a route for the traffic, a cut is told by another route that it mo
   expect(await answerTo('routing-abilene', ['5s crash NYCM', '10.3s cut HSTN-LOSA'])).toMatch(/ends up going through/);
 });
 
-test('the cause of messages that cannot reach their broker is the cut link, not its empty queue', async () => {
-  const cut = temporaryFile('cut.json', JSON.stringify([{ at: '3s', do: { kind: 'cut', link: 'shop-b-queue' } }]));
-  const { out } = await say(['run', 'system-chain-or-queue', '--with', cut]);
-  expect(out).toContain('Cause: the link shop-b-queue is cut.');
-});
-
 test('where a request fails, the example is that request, and none of the many that take a little longer', async () => {
   expect(await answerTo('balance-closed-loop', ['3500ms crash C8'])).toContain('lost in the crash of C8');
 });

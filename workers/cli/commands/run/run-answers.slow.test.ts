@@ -117,8 +117,7 @@ describe('the bottleneck', () => {
     ['overload', 'api'],
     ['late-overload', 'api'],
     ['balancer-limit', 'lb'],
-    ['dead-part', 'db'],
-    ['stall-cut', 'api-db'],
+    ['dead-part', null],
   ])('of %s is %s', async (name, bottleneck) => {
     expect((await run(name)).bottleneck).toBe(bottleneck);
   });
@@ -131,19 +130,14 @@ describe('the bottleneck', () => {
     expect((await json('run', file)).bottleneck).toMatch(/^(users-api|api-users)$/);
   });
 
-  test('is a store without a majority', async () => {
-    const parts = { users, api: { is: 'service', calls: 'store' }, store: { is: 'raft' } };
-    const { bottleneck } = await json('run', system(parts, { events: [{ at: '2s', crash: ['store-1', 'store-2'] }] }));
-    expect(bottleneck).toBe('store');
-  });
-
-  test('is the part that was down, and not its caller that passed the errors on', async () => {
+  test('is no part that was down: `places` has the failures there, and not at the caller that passed them on', async () => {
     const parts = { users, api: { is: 'service', calls: 'db' }, db: { is: 'database' } };
     const events = [
       { at: '1s', crash: 'db' },
       { at: '2s', restart: 'db' },
     ];
-    expect((await json('run', system(parts, { events }))).bottleneck).toBe('db');
+    const { bottleneck, places, headline } = await json('run', system(parts, { events }));
+    expect([bottleneck, places]).toMatchObject([null, [{ name: 'db', failed: headline.failed }]]);
   });
 
   test.each([
@@ -267,7 +261,7 @@ parts:
 events: [{ at: 3s, crash: mail }]
 until: 8s`;
   const { out } = await say(['run', temporaryFile('dead-callee.yaml', text)]);
-  expect(out).toMatch(/^No outage\.\n.*\nusers: healthy\..*\nmail: \d+ offered/);
+  expect(out).toMatch(/^No outage\.\n(.*\n){3} +mail +\d+ +0 +[1-9]/);
 });
 
 test('groups with late work name their deadlines, by which an endpoint may have more of it than its clients', async () => {
@@ -278,17 +272,8 @@ parts:
 events: [{ at: 3s, pause: api }, { at: 9s, resume: api }]
 until: 12s`;
   const { out } = await say(['run', temporaryFile('endpoints.yaml', text)]);
-  expect(out).toMatch(/^api\/view: .* Deadline 1 s\.$/m);
-  expect(out).toMatch(/^api\/export: .* Deadline 4[.\d]* s\.$/m);
-});
-
-test('the text begins with the answer', async () => {
-  expect((await say(['run', fixture('dead-part')])).out.split('\n').slice(0, 4)).toEqual([
-    'Stalled at the end.',
-    expect.stringContaining('Requests: 188 offered, 97 done, 91 failed'),
-    'Outage from 5.043 s to the end, after crash db at 5 s: 91 failed, 0 late (users).',
-    'Cause: db is down.',
-  ]);
+  expect(out).toMatch(/^ +api\/view .* 1 s$/m);
+  expect(out).toMatch(/^ +api\/export .* 4[.\d]* s$/m);
 });
 
 test('--timeseries has a row for each window, and the rows add up to the run', async () => {
@@ -337,7 +322,7 @@ test.each([
 ])('the text of the finite job %s begins with its result, and has no state', async (id, result) => {
   const { out } = await say(['run', id]);
   expect(out).toMatch(result);
-  expect(out).not.toMatch(/Healthy|Outage|Delay p50/);
+  expect(out).not.toMatch(/Healthy|Outage|p50/);
 });
 
 test('a probe whose copy arrives is neither lost nor late', async () => {
@@ -382,11 +367,11 @@ test("the clients' wait for a store's first election is not the cause of a consu
   ];
   const { out } = await say(['run', system(parts, { events, until: '15s' })]);
   expect(out).toMatch(/^Outage .*\(indexer\)/m);
-  expect(out).not.toContain('Cause: kv');
+  expect(out).not.toMatch(/^kv: /m);
 });
 
 test('a Raft store whose servers have all crashed is down, and not slow', async () => {
   const parts = { users, api: { is: 'service', calls: 'kv' }, kv: { is: 'raft', count: 3 } };
   const { out } = await say(['run', system(parts, { events: [{ at: '2s', crash: 'kv' }], until: '12s' })]);
-  expect(out).toMatch(/^Cause: kv is down/m);
+  expect(out).toMatch(/^kv: 0 of 3 servers are up/m);
 });

@@ -1,42 +1,32 @@
-/** The text of `netsplit run`: the answer in a few lines, then the digest and the counters. */
-import { describeBottleneck } from '../../../protocols/systems/service/load/system-load.ts';
-import { writeBottleneck } from '../../../protocols/systems/service/load/words.ts';
+/** The text of `netsplit run`: what a person asks first, on one screen; with `--verbose`, the digest and all counters too. */
 import type { summaryOf } from '../../../analysis/run-to-end.ts';
 import { explainViolation } from '../../../analysis/verdicts.ts';
-import { verdictLine } from '../shared/verdict-lines.ts';
 import {
   hasEndedWithoutOutcome,
   overdueWord,
   type HeadlineSubject,
   type HeadlineUnit,
   type MeasuredWork,
-  type RunOutage,
   type WorkReport,
   type WorkSummary,
 } from '../../../core/model/headline.ts';
-import type { Intervention } from '../../../core/model/intervention.ts';
 import { firstViolations, type Violation } from '../../../core/model/invariant.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
-import type { Bottleneck, PartLoad, SystemLoad } from '../../../core/model/presentation/system.ts';
+import type { PartLoad } from '../../../core/model/presentation/system.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
-import { onClock, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { MILLISECOND, SECOND, TIME_MAX, type Nanoseconds } from '../../../core/model/time.ts';
+import { countOutcomes, unitOutcomes } from '../../../core/model/work/counts.ts';
 import { isWell } from '../../../core/model/work/state.ts';
 import { table, linesText } from '../../system/terminal.ts';
 import type { Kernel } from '../../../core/kernel/kernel.ts';
 import { formatReliability } from '../../../core/util/share.ts';
+import { verdictLine } from '../shared/verdict-lines.ts';
+import { fitLines, type Section } from './fit-lines.ts';
+import { conditionLines, dataLines, outageLine, placeLines, rounded, seconds, stoppedLines } from './harm-lines.ts';
 
 type Summary = ReturnType<typeof summaryOf> & { readonly halted?: boolean };
 
-/** More outages are only counted. */
-const OUTAGES_MAX = 10;
-const CAUSES_MAX = 3;
-
-/** Rounds for display; `--json` has every digit. */
-function rounded(value: number | string | null): string {
-  return typeof value === 'number' ? String(Math.round(value * 1000) / 1000) : (value ?? '–');
-}
-
-const seconds = (time: Nanoseconds): string => `${rounded(onClock(time) / SECOND)} s`;
+const LINES_MAX = 30;
 
 export function violationsText(violations: readonly Violation[]): string {
   return (
@@ -74,13 +64,6 @@ function silenceNote({ state, pending, recent, lastDoneAt }: WorkReport['headlin
 
 /** As on the page, nothing is called “healthy” if its recent work went wrong. */
 const hasRecentHarm = ({ recent }: { readonly recent: MeasuredWork }): boolean => (recent.onTime ?? 1) < 1;
-
-function groupLine(group: WorkReport['groups'][number], report: WorkReport): string {
-  const state = isWell(group.state) && hasRecentHarm(group) ? '' : ` ${group.state}.`;
-  const isHarmed = group.late + group.overdue > 0;
-  const deadline = isHarmed && group.overdueAfter !== null ? ` Deadline ${seconds(group.overdueAfter)}.` : '';
-  return `${group.name}:${state} ${workLine(group, report)}${deadline}`;
-}
 
 /** The state of a run that ends without an outage. */
 function wellLine({ headline, groups, outages }: WorkReport): string {
@@ -132,76 +115,95 @@ function resultLine({ headline }: WorkReport, { unit, resultMetrics }: HeadlineS
   return [...elected, ...measured, ...arrived].join(' ') || 'No work was offered.';
 }
 
-const percentOf = (share: number): string => formatReliability(share, 2);
-
-function workLine(summary: WorkSummary, { headline }: WorkReport): string {
-  const { offered, done, failed, overdue, pending, reliability, delayP50Ms, delayP99Ms, throughputPerS } = summary;
-  const late = summary.late > 0 ? ` (${summary.late} late)` : '';
-  const onTime = late && `, ${percentOf(summary.onTime ?? 0)} on time`;
-  const share = reliability === null ? '' : ` Reliability ${percentOf(reliability)}${onTime}.`;
-  const delay = delayP50Ms === null ? '' : ` Delay p50 ${rounded(delayP50Ms)} ms, p99 ${rounded(delayP99Ms)} ms.`;
-  const counts = `${offered} offered, ${done} done${late}, ${failed} failed, ${overdue} ${overdueWord(headline)}, ${pending} pending.`;
-  return `${counts}${share}${delay} ${rounded(throughputPerS)} done a second.`;
+function countsRow(name: string, summary: WorkSummary & Pick<WorkReport['headline'], 'overdueAfter'>) {
+  const { reliability, delayP50Ms, delayP99Ms, throughputPerS, overdueAfter } = summary;
+  const counts = countOutcomes(summary);
+  const times = [delayP50Ms, delayP99Ms, overdueAfter === TIME_MAX ? null : overdueAfter && overdueAfter / MILLISECOND];
+  return [
+    name,
+    ...unitOutcomes.map((outcome) => counts[outcome]),
+    reliability === null ? '–' : formatReliability(reliability, 2),
+    throughputPerS === null ? '–' : formatFigure('PerS', throughputPerS),
+    ...times.map((time) => (time === null ? '–' : formatFigure('Ms', time))),
+  ];
 }
 
-function actionText(action: Intervention): string {
-  const target = 'node' in action ? action.node : 'link' in action ? action.link : undefined;
-  return typeof target === 'string' ? `${action.kind} ${target}` : action.kind;
+const tableLines = (...args: Parameters<typeof table>): string[] =>
+  table(...args)
+    .trimEnd()
+    .split('\n');
+
+function countsTable({ headline, groups }: WorkReport, unit: HeadlineUnit): string[] {
+  const counts = ['on time', 'late', 'failed', overdueWord(headline), 'pending'];
+  const rows = (groups.length > 1 ? groups : []).map((group) => countsRow(`  ${group.name}`, group));
+  return tableLines(
+    ['', ...counts, 'reliability', 'done', 'p50', 'p99', 'deadline'],
+    [countsRow(unit, headline), ...rows],
+  );
 }
 
-function outageLine(outage: RunOutage, { setup }: Kernel, report: WorkReport): string {
-  const { from, to, failed, late, overdue, cause, groups } = outage;
-  const span =
-    to === null
-      ? `from ${seconds(from)} to the end`
-      : `from ${seconds(from)} to ${seconds(to)} (${seconds(onClock(to) - onClock(from))})`;
-  const action = setup.interventions.find(({ id }) => id === cause?.id)?.do;
-  const after = action && cause ? `, after ${actionText(action)} at ${seconds(cause.time)}` : '';
-  const unanswered = overdue > 0 ? `, ${overdue} ${overdueWord(report.headline)}` : '';
-  const harm = `${failed} failed, ${late} late${unanswered}`;
-  const { agreement } = report.headline;
-  const blocked = agreement && (agreement.on === 'lock' ? 'no running client held the lock' : 'no leader');
-  const told = failed + late + overdue === 0 ? (blocked ?? harm) : harm;
-  return `Outage ${span}${after}: ${told}${groups.length > 0 ? ` (${groups.join(', ')})` : ''}.`;
+function partsTable(parts: readonly PartLoad[]): string[] {
+  const percent = (share: number): string => `${Math.round(100 * share)}%`;
+  const rows = parts.map(({ name, instances, utilisation, utilisationMax, utilisationPeak, waiting, done, failed }) => [
+    name,
+    instances,
+    ...[utilisation, utilisationMax].map((share) => (instances === 0 ? '–' : percent(share))),
+    percent(utilisationPeak),
+    waiting,
+    done,
+    failed,
+  ]);
+  return tableLines(['part', 'ready', 'busy', 'busiest', 'peak', 'waiting', 'done', 'failed'], rows);
 }
 
-function causeLine(cause: Bottleneck): string {
-  const failed = cause.reason === 'down' ? 0 : cause.failed;
-  const harm = failed > 0 ? `, with ${failed} ${failed === 1 ? 'failure' : 'failures'} there` : '';
-  return `${writeBottleneck(describeBottleneck('cause', cause, 'whole')).en}${harm}.`;
+/** The metrics of the highest protocol that has counted anything. */
+function metricsTable({ metrics }: Summary, { listedMetrics }: HeadlineSubject): string[] {
+  const counted = listedMetrics.filter(({ name }) => metrics[name]);
+  const rows = counted
+    .filter(({ layer }) => layer === counted[0]!.layer)
+    .map(({ name }) => [name, rounded(metrics[name]!)]);
+  return rows.length > 0 ? tableLines(rows[0]!, rows.slice(1)) : [];
 }
 
-/** The causes, or else the limit. */
-function bottleneckLines({ cause, otherCauses, warning }: SystemLoad): readonly string[] {
-  if (cause) return [cause, ...otherCauses].slice(0, CAUSES_MAX).map(causeLine);
-  return warning ? [`${writeBottleneck(warning).en}.`] : [];
-}
-
-function answerLines(summary: Summary, kernel: Kernel, report: WorkReport): readonly string[] {
-  const { violations, losses, unknown, expectations, halted, time } = summary;
-  const { subject } = kernel.folds;
-  const system = kernel.folds.system(kernel.world, 'whole', report);
-  const { unit, resultMetrics } = subject;
-  const { headline, groups } = report;
-  const outages = resultMetrics ? [] : report.outages;
+function checkLines({ violations, losses, unknown }: Summary, { setup }: Kernel): string[] {
   return [
     ...(violations.length > 0 ? [`Violated: ${violationsText(violations)}.`] : []),
-    ...explanations(violations, kernel.setup.registry),
+    ...explanations(violations, setup.registry),
     ...(losses.length > 0 ? [`Broken, but not promised with these settings: ${violationsText(losses)}.`] : []),
     ...(unknown.length > 0 ? [`Not judged: ${unknown.map(({ invariant }) => invariant).join(', ')}.`] : []),
-    halted
-      ? `Halted by an error at ${seconds(time)}: the figures are of the run until then.`
-      : resultMetrics
-        ? resultLine(report, subject)
-        : stateLine(report, unit, violations.length + losses.length > 0),
-    ...(headline.offered > 0 && !resultMetrics
-      ? [`${unit[0]!.toUpperCase()}${unit.slice(1)}: ${workLine(headline, report)}`]
-      : []),
-    ...(groups.length > 1 && !resultMetrics ? groups.map((group) => groupLine(group, report)) : []),
-    ...outages.slice(0, OUTAGES_MAX).map((outage) => outageLine(outage, kernel, report)),
-    ...(outages.length > OUTAGES_MAX ? [`${outages.length - OUTAGES_MAX} more outages are in --json.`] : []),
-    ...(system ? bottleneckLines(system) : []),
-    ...expectations.map((judged) => verdictLine(judged, unit, Object.keys(summary.groups))),
+  ];
+}
+
+function firstLine(
+  { halted, time, violations, losses }: Summary,
+  report: WorkReport,
+  subject: HeadlineSubject,
+): string {
+  if (halted) return `Halted by an error at ${seconds(time)}: the figures are of the run until then.`;
+  if (subject.resultMetrics) return resultLine(report, subject);
+  return stateLine(report, subject.unit, violations.length + losses.length > 0);
+}
+
+function listSections(summary: Summary, kernel: Kernel, readAt: Nanoseconds): Section[] {
+  const { folds, world } = kernel;
+  const { subject } = folds;
+  const { unit, resultMetrics } = subject;
+  const report = folds.report(world, readAt)!;
+  const system = folds.system(world, 'whole', report);
+  const details = system ? partsTable(system.parts) : metricsTable(summary, subject);
+  return [
+    { lines: checkLines(summary, kernel) },
+    { lines: [firstLine(summary, report, subject), ...dataLines(summary.metrics, kernel)], isWhole: true },
+    { lines: report.headline.offered > 0 && !resultMetrics ? countsTable(report, unit) : [] },
+    { lines: (resultMetrics ? [] : report.outages).map((outage) => outageLine(outage, kernel, report)) },
+    { lines: stoppedLines(kernel), isWhole: true },
+    { lines: conditionLines(folds.conditions(world, readAt), readAt) },
+    { lines: system ? placeLines(system) : [], isWhole: true },
+    {
+      lines: summary.expectations.map((judged) => verdictLine(judged, unit, Object.keys(summary.groups))),
+      isWhole: true,
+    },
+    { lines: details.length > 0 ? ['', ...details] : [] },
   ];
 }
 
@@ -209,16 +211,7 @@ function entriesText(entries: readonly (readonly [string, number | string | null
   return entries.length === 0 ? 'none' : entries.map(([name, value]) => `${name} ${rounded(value)}`).join(', ');
 }
 
-function partText(part: PartLoad): string {
-  const { instances, utilisation, utilisationMax, utilisationPeak, waiting, done, failed } = part;
-  const percent = (share: number): string => `${Math.round(100 * share)}%`;
-  const busiest = instances > 1 ? ` (busiest of ${instances}: ${percent(utilisationMax)})` : '';
-  const busy = instances === 0 ? 'down' : `${percent(utilisation)} busy${busiest}`;
-  return `${busy}, peak ${percent(utilisationPeak)}, ${waiting} waiting, ${done} done, ${failed} failed`;
-}
-
-export function summaryText(summary: Summary, kernel: Kernel, readAt: Nanoseconds): string {
-  const answer = answerLines(summary, kernel, kernel.folds.report(kernel.world, readAt)!);
+function countersText(summary: Summary): string {
   const rows: readonly (readonly [string, string])[] = [
     ['seed', String(summary.seed)],
     ['events', String(summary.events)],
@@ -232,8 +225,12 @@ export function summaryText(summary: Summary, kernel: Kernel, readAt: Nanosecond
     ['drops', entriesText(Object.entries(summary.drops))],
     ['headline', entriesText(Object.entries(summary.headline))],
     ...(summary.parts ? [['bottleneck', summary.bottleneckInstance ?? summary.bottleneck ?? 'none'] as const] : []),
-    ...(summary.parts ?? []).map((part) => [`part ${part.name}`, partText(part)] as const),
     ...Object.entries(summary.metrics).map(([name, value]) => [name, rounded(value)] as const),
   ];
-  return `${linesText(answer)}\n${table(['scenario', summary.scenario], rows)}`;
+  return table(['scenario', summary.scenario], rows);
+}
+
+export function summaryText(summary: Summary, kernel: Kernel, readAt: Nanoseconds, isVerbose: boolean): string {
+  const lines = fitLines(listSections(summary, kernel, readAt), isVerbose ? Infinity : LINES_MAX);
+  return linesText(lines) + (isVerbose ? `\n${countersText(summary)}` : '');
 }

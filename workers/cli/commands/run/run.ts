@@ -44,6 +44,7 @@ export type RunOptions = StrictOptions &
     readonly with?: string;
     readonly timeseries?: string;
     readonly follow?: Example;
+    readonly verbose?: boolean;
     /** False with `--no-digest`. */
     readonly digest: boolean;
   };
@@ -61,7 +62,7 @@ async function runIntoFiles(
   signal: AbortSignal | undefined,
   steps: StepsReader | null,
 ): Promise<Outcome> {
-  const digest = options.digest ? nativeDigest() : null;
+  const digest = options.digest && (options.json || options.verbose) ? nativeDigest() : null;
   const files = new RunFiles();
   const series = options.timeseries === undefined ? null : new Timeseries(kernel);
   const commit = (): void => {
@@ -224,7 +225,10 @@ export async function run(
   const summary = { ...summaryOf(scenario, kernel, digest, end), expectations, warnings, ...partial, followed };
   if (steps) await writeSteps(steps, summary, summary.violations, options, terminal);
   else if (options.json) await terminal.write(jsonText(summary));
-  else await terminal.write(summaryText(summary, kernel, time) + (following?.followedText(followed) ?? ''));
+  else
+    await terminal.write(
+      summaryText(summary, kernel, time, options.verbose === true) + (following?.followedText(followed) ?? ''),
+    );
   if (stopped) throw stopped;
   if (interrupted) terminal.fail(interruptedText(summary.events, isPartial && writesEvents(options)));
   const missed = interrupted ? [] : expectations.filter(({ met, incomplete }) => !met && incomplete === undefined);

@@ -168,7 +168,7 @@ parts:
     '--seeds',
     '1..1',
   ]);
-  expect(out).toMatch(/^Cause: db had too few connections for its callers’ pools\. .* autoscalers at their maximum/);
+  expect(out).toMatch(/^Failures in one run: \d+ at db\. .* autoscalers at their maximum/);
 });
 
 const cached = (connections: number) => `

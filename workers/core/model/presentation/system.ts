@@ -4,7 +4,6 @@ import type { TapeEvent } from '../event.ts';
 import type { WorkReport } from '../headline.ts';
 import type { Fold, WorldView } from '../invariant.ts';
 import type { Nanoseconds } from '../time.ts';
-import type { Fault } from '../work/outages.ts';
 import type { TextRef } from './view.ts';
 
 /**
@@ -38,41 +37,18 @@ export function partFigures(system: SystemLoad | null): { readonly [name: string
   );
 }
 
-/** A component or link that is a system's cause or its limit. `failed`: the requests that failed there. */
-export type Bottleneck = {
+/** The component or link that saturates first. */
+export type Limit = {
   readonly name: string;
   readonly kind: 'part' | 'link';
-  readonly reason:
-    | 'down'
-    | 'was-down'
-    | 'paused'
-    | 'was-paused'
-    | 'not-ready'
-    | 'none-ready'
-    | 'unreachable'
-    | 'cut-off'
-    | 'leaderless'
-    | 'was-leaderless'
-    | 'refusing'
-    | 'connections'
-    | 'erring'
-    | 'waiting'
-    | 'pool'
-    | 'slow'
-    | 'busy';
-  readonly failed: number;
+  readonly reason: 'refusing' | 'connections' | 'waiting' | 'pool' | 'busy';
   readonly utilisation?: number;
-  /** The instance, if one of several accounts for most of the waiting and failures, or is stopped while others run. */
+  /** The instance, if one of several has most of the waiting. */
   readonly instance?: string;
-  /** Of an overloaded part: an instance that is stopped, or a cut link to one, and the `count` of its like. */
-  readonly missing?: {
-    readonly name: string;
-    readonly reason: 'down' | 'paused' | 'unreachable';
-    readonly count: number;
-  };
-  /** The number of stopped instances that share the harm, if none of them stands out. */
-  readonly stopped?: number;
 };
+
+/** The requests that failed at a component or link, and the sum of their times in its queue or beyond the usual, by sampling. */
+export type Place = Pick<Limit, 'name' | 'kind'> & { readonly failed: number; readonly waited: Nanoseconds };
 
 /** The calls from one component to another. `rate` is per second, with retries; `retries` and `failed` are counts. */
 export type PartFlow = {
@@ -87,7 +63,7 @@ export type PartFlow = {
 export type PendingCalls = { readonly pending: number };
 
 /** `utilisation` is the share of a capacity that is in use. `load` includes the queue, and rests on so many `requests`. */
-export type Saturation = Pick<Bottleneck, 'name' | 'kind'> & Record<'utilisation' | 'load' | 'requests', number>;
+export type Saturation = Pick<Limit, 'name' | 'kind'> & Record<'utilisation' | 'load' | 'requests', number>;
 
 /** At or above this utilisation, queues grow fast. */
 export const BUSY = 0.7;
@@ -95,16 +71,11 @@ export const BUSY = 0.7;
 export const SATURATED = 0.86;
 
 export type SystemLoad = {
-  /** The load on each component, the bottleneck first. */
+  /** The load on each component, the limit first. */
   readonly parts: readonly PartLoad[];
-  /** Where requests failed or were held up. */
-  readonly cause: Bottleneck | null;
-  /** Further places with enough failures for an outage of their own, the worst first. */
-  readonly otherCauses: readonly Bottleneck[];
+  readonly places: readonly Place[];
   /** What saturates first, if anything is near that. */
-  readonly limit: Bottleneck | null;
-  /** The cause, or else the limit. */
-  readonly bottleneck: Bottleneck | null;
+  readonly limit: Limit | null;
   /** The highest load first. */
   readonly saturations: readonly Saturation[];
   /** False while the period is too short for rates, utilisations and a limit. */
@@ -118,7 +89,7 @@ export type SystemLoad = {
     readonly parts: readonly Pick<PartLoad, 'name' | 'utilisation' | 'waiting'>[];
     readonly flows: readonly PartFlow[];
   } | null;
-  /** The sentence on the bottleneck. */
+  /** The sentence on the limit. */
   readonly warning: (TextRef & { readonly args: { readonly [slot: string]: string | number } }) | null;
 };
 
@@ -134,9 +105,6 @@ export type SystemQuery = SystemTimes & {
   readonly time: Nanoseconds;
   readonly worldView: WorldView;
   readonly report: WorkReport;
-  readonly faults: readonly Fault[];
-  /** For the nodes of a cluster that has had no leader for too long: until when, or Infinity if it still has none. */
-  readonly leaderless: ReadonlyMap<string, Nanoseconds>;
   /** The region of each node that has one. */
   readonly regions: ReadonlyMap<string, string>;
 };

@@ -225,7 +225,7 @@ describe.each(['is: rabbitmq', 'is: kafka, brokers: 1', 'is: mqtt, qos: 1'])('wi
     const [waiting, other] = ['waitForPublish: true, timeout: 500ms', ''].map((web) =>
       run('start: 1s, calls: web', system(web, ''), `{ at: 2.09s, ${fault}: bus }`, 6),
     );
-    expect([waiting!.headline.done, waiting!.bottleneck?.name, other!.failed]).toEqual([11, 'bus', 0]);
+    expect([waiting!.headline.done, waiting!.conditions[0]?.part, other!.failed]).toEqual([11, 'bus', 0]);
   });
 
   test('a consumer’s retries outlast a short outage of its database', () => {

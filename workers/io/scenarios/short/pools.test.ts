@@ -26,10 +26,10 @@ ${rest}`;
 
 describe('a connection that is held across a call', () => {
   test('limits the service to its pool ÷ the time from the first query to the last', () => {
-    const { notes, bottleneck } = runYaml(checkout(40), ['service.answer']);
+    const { notes, limit } = runYaml(checkout(40), ['service.answer']);
     const answered = notes('service.answer').filter(({ node, second }) => node === 'orders' && second < 5);
     expect(answered.length / 5).toBeCloseTo(20, -0.3);
-    expect(bottleneck).toMatchObject({ name: 'orders', reason: 'pool' });
+    expect(limit).toMatchObject({ name: 'orders', reason: 'pool' });
   });
 
   test('goes to the request’s next query ahead of those who wait', () => {
@@ -61,7 +61,7 @@ describe('a connection that is held across a call', () => {
 
   test('puts the blame on a callee that does not answer, not on the pool', () => {
     const text = checkout(10, 'events: [{ at: 1s, pause: pay }]').replace('timeout: 1s', 'timeout: 0');
-    expect(runYaml(text).bottleneck).toMatchObject({ name: 'pay', reason: 'paused' });
+    expect(runYaml(text).places.toSorted((a, b) => b.waited - a.waited)[0]!.name).toBe('pay');
   });
 
   test('needs a pool, and says so', () => {
@@ -85,12 +85,12 @@ until: 4s`,
 });
 
 test('many threads on two cores do the work of two', () => {
-  const { headline, bottleneck, parts } = runYaml(`
+  const { headline, limit, parts } = runYaml(`
 parts:
   users: { is: clients, rate: 60/s, calls: api }
   api: { is: service, workers: unlimited, cores: 2, work: 50ms, distribution: constant }
 until: 5s`);
   expect(headline.done / 5).toBeCloseTo(40, -0.4);
   expect(parts[0]!.utilisation).toBeGreaterThan(0.95);
-  expect(bottleneck).toMatchObject({ name: 'api' });
+  expect(limit).toMatchObject({ name: 'api' });
 });

@@ -153,16 +153,16 @@ ${IDEAL}
 until: 60s`;
 
   test('a pool of two is a queue with two servers (Erlang C), and is named as the bottleneck', () => {
-    const { headline, bottleneck } = runYaml(system(1, 2, '140/s'));
+    const { headline, limit } = runYaml(system(1, 2, '140/s'));
     expect(error(headline.delayMeanMs, 10 / (1 - 0.7 ** 2))).toBeLessThan(0.07);
-    expect(bottleneck).toMatchObject({ name: 'api', reason: 'pool' });
+    expect(limit).toMatchObject({ name: 'api', reason: 'pool' });
   });
 
   test('idle pools use up a database: the fifth instance gets no connection', () => {
-    expect(runYaml(system(4, 5))).toMatchObject({ headline: { failed: 0 }, bottleneck: null });
-    const { headline, bottleneck } = runYaml(system(5, 5));
+    expect(runYaml(system(4, 5))).toMatchObject({ headline: { failed: 0 }, limit: null });
+    const { headline, limit } = runYaml(system(5, 5));
     expect(error(headline.reliability, 0.8)).toBeLessThan(0.02);
-    expect(bottleneck).toMatchObject({ name: 'db', reason: 'connections' });
+    expect(limit).toMatchObject({ name: 'db', reason: 'connections' });
   });
 });
 
@@ -204,33 +204,19 @@ test('a run without an end lasts as long as its curve', () => {
   expect(kernel.setup.scenario.horizon).toBe(45e9);
 });
 
-test.each([
-  ['pause: db-1', 'paused'],
-  ['partition: db-1', 'cut-off'],
-  ['configure: db, set: { errors: 50% }', 'erring'],
-])('after “%s” the database is named, not the pool that waits for it', (event, reason) => {
-  const { bottleneck } = runYaml(`
+test.each(['pause: db-1', 'partition: db-1', 'configure: db, set: { errors: 50% }'])(
+  'after “%s” most requests fail at the database, not at the pool that waits for it',
+  (event) => {
+    const { places } = runYaml(`
 parts:
   users: { is: clients, rate: 20/s, timeout: 1s, calls: api }
   api: { is: service, pool: 2, blocking: true, calls: db }
   db: { is: database, count: 2 }
 events: [{ at: 1s, ${event} }]
 until: 6s`);
-  expect(bottleneck).toMatchObject({ name: expect.stringContaining('db'), reason });
-});
-
-test.each([
-  ['api-1', 'api-1'],
-  ['api', undefined],
-])('after a crash of %s the bottleneck names an instance only if others are up', (crashed, instance) => {
-  const { bottleneck } = runYaml(`
-parts:
-  users: { is: clients, rate: 20/s, timeout: 1s, calls: api }
-  api: { is: service, count: 2 }
-events: [{ at: 1s, crash: ${crashed} }]
-until: 3s`);
-  expect([bottleneck?.name, bottleneck?.reason, bottleneck?.instance]).toEqual(['api', 'down', instance]);
-});
+    expect(places.toSorted((a, b) => b.failed - a.failed)[0]!.name).toContain('db');
+  },
+);
 
 test.each([
   ['service', 'bottleneckPercent'],

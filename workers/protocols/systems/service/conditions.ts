@@ -78,7 +78,7 @@ const fullPool: ConditionKind = {
 const openBreaker: ConditionKind = {
   name: 'open-breaker',
   text: { en: 'a circuit breaker for {callee} is open', zh: '对 {callee} 的熔断器已打开' },
-  label: { en: 'breaker open', zh: '已熔断' },
+  label: { en: 'breaker for {callee} open', zh: '已熔断 {callee}' },
   settings: ['breaker', 'breakerTime'],
 };
 

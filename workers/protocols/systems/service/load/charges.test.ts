@@ -5,7 +5,10 @@ import { SECOND } from '../../../../core/model/time.ts';
 import { systemWith } from '../../../../dev/testing/failing-parts.ts';
 import { readShort } from '../../../../io/scenarios/short/yaml.ts';
 import { catalog, registry } from '../../../registry.ts';
+import type { SystemLoad } from '../../../../core/model/presentation/system.ts';
 import { Locator } from './locate.ts';
+
+const longestWait = ({ places }: SystemLoad) => places.toSorted((a, b) => b.waited - a.waited)[0]!.name;
 
 test('a hung database is found by listing a few calls an event, however many calls wait', () => {
   const scenario = systemWith('database', 50, 'pause');
@@ -17,8 +20,7 @@ test('a hung database is found by listing a few calls an event, however many cal
   const listed = [...lists].reduce((sum, { calls }) => sum + calls.length, 0);
   const { folds, world } = kernel;
   expect(listed / world.event).toBeLessThan(10);
-  const { bottleneck } = folds.system(world, 'whole', folds.report(world)!)!;
-  expect(bottleneck).toMatchObject({ name: 'target', reason: 'paused' });
+  expect(longestWait(folds.system(world, 'whole', folds.report(world)!)!)).toBe('target');
 });
 
 test('answers that wait at a frozen client are not blamed on its link', async () => {
@@ -31,8 +33,7 @@ test('answers that wait at a frozen client are not blamed on its link', async ()
   const kernel = new Kernel({ scenario, seed: 1, registry, interventions: [pause], folds: 'metrics' });
   while (kernel.step(15 * SECOND));
   const { folds, world } = kernel;
-  const { bottleneck } = folds.system(world, 'whole', folds.report(world, 15 * SECOND)!)!;
-  expect(bottleneck).toMatchObject({ name: 'users', reason: 'paused' });
+  expect(longestWait(folds.system(world, 'whole', folds.report(world, 15 * SECOND)!)!)).toBe('users');
 });
 
 test('the calls that a database reads after a pause wait in its queue, and not on the link to it', async () => {
@@ -44,21 +45,25 @@ test('the calls that a database reads after a pause wait in its queue, and not o
   while (kernel.step(7.2 * SECOND));
   const start = { from: 7.2 * SECOND, world: copyWorld(world) };
   while (kernel.step(8.2 * SECOND));
-  const { cause } = folds.system(world, start, folds.report(world, 8.2 * SECOND, start)!)!;
-  expect(cause).toMatchObject({ name: 'db', reason: 'waiting' });
+  expect(longestWait(folds.system(world, start, folds.report(world, 8.2 * SECOND, start)!)!)).toBe('db');
 });
 
-test.each([1, 3])('a Kafka part named bus-1 is the cause by that name when its %i brokers are down', (brokers) => {
-  const { scenario } = readShort(
-    `parts:
+test.each([1, 3])(
+  'a Kafka part named bus-1 has its failures and conditions under that name when its %i brokers are down',
+  (brokers) => {
+    const { scenario } = readShort(
+      `parts:
   users: { is: clients, rate: 20/s, calls: bus, timeout: 500ms }
   bus: { is: service, publishes: bus-1/orders, waitForPublish: true }
   bus-1: { is: kafka, brokers: ${brokers} }
 events: [{ at: 2s, crash: bus-1 }]`,
-    registry,
-  );
-  const kernel = new Kernel({ scenario, seed: 1, registry, interventions: scenario.interventions, folds: 'metrics' });
-  while (kernel.step(5 * SECOND));
-  const { folds, world } = kernel;
-  expect(folds.system(world, 'whole', folds.report(world)!)!.cause).toMatchObject({ name: 'bus-1', reason: 'down' });
-});
+      registry,
+    );
+    const kernel = new Kernel({ scenario, seed: 1, registry, interventions: scenario.interventions, folds: 'metrics' });
+    while (kernel.step(5 * SECOND));
+    const { folds, world } = kernel;
+    const { places } = folds.system(world, 'whole', folds.report(world)!)!;
+    expect(places.filter(({ failed }) => failed > 0)).toMatchObject([{ name: 'bus-1' }]);
+    expect(folds.conditions(world)).toMatchObject([{ part: 'bus-1', kind: 'down' }]);
+  },
+);

@@ -3,13 +3,12 @@ import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { SystemTimes } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
-import { grouped } from '../../../../core/util/list.ts';
 import { joinNames } from '../../../../core/util/names.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import { configOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
 import { FailureTracer, isFailure, type Causes } from './failures.ts';
-import { Locator, partName, SAMPLES_A_WINDOW, type RequestSite } from './locate.ts';
+import { Locator, SAMPLES_A_WINDOW, type RequestSite } from './locate.ts';
 
 /** `since`: the time of the first charge. `failedAt`: that of the latest failure. */
 export type Charge = RequestSite & {
@@ -19,12 +18,8 @@ export type Charge = RequestSite & {
   readonly failedAt: Nanoseconds;
 };
 
-/** The stopped nodes and cut links that block the messages for `consumer`, until its next blockage. */
-type Blockage = { readonly consumer: string; readonly from: Nanoseconds; readonly places: readonly RequestSite[] };
-
 export type Charges = {
   readonly byPlace: Table<Charge>;
-  readonly blockages: readonly Blockage[];
   readonly sampledAt: Nanoseconds;
   /** The first event at which the next sample may be taken. */
   readonly nextEvent: number;
@@ -35,7 +30,6 @@ export type Charges = {
 
 export const noCharges: Charges = {
   byPlace: emptyTable(),
-  blockages: [],
   sampledAt: 0,
   nextEvent: 0,
   held: null,
@@ -44,8 +38,6 @@ export const noCharges: Charges = {
 
 /** A failed request weighs as much as a wait for the usual timeout. */
 export const FAILURE_WEIGHT = 10 * SECOND;
-/** A place explains an outage if its charges amount to this fraction of the outage's time. */
-export const OUTAGE_SHARE = 0.5;
 const CALLS_A_SAMPLE = 8;
 
 /** A request that waits for a worker or a connection gets its turn; whatever holds those is charged in its place. */
@@ -83,26 +75,6 @@ export function chargesInPeriod({
   return charges;
 }
 
-export const isSameSite = (a: RequestSite, b: RequestSite | undefined): boolean =>
-  a.node === b?.node && a.caller === b.caller && a.reason === b.reason;
-
-/** Adds a blockage for each consumer whose blocked places have changed since the last sample. */
-function noteBlockages({ blockages, sampledAt: from }: Charges, locator: Locator): readonly Blockage[] {
-  const { worldView } = locator;
-  const consumers = worldView.nodes.filter((node) => configOf(service, worldView, node)?.consumes);
-  const changes = [...grouped(consumers, (node) => partName(worldView, node))].flatMap(([consumer, nodes]) => {
-    const stopped = nodes.flatMap((node) => locator.stopped(node) ?? []);
-    const places = [
-      ...stopped.filter(({ node }) => !locator.isOnStandby(node)),
-      ...locator.atBroker(nodes[0]!, 'waiting').filter((place) => !isQueue(place)),
-    ];
-    const before = blockages.findLast((each) => each.consumer === consumer)?.places ?? [];
-    const isSame = places.length === before.length && places.every((place, at) => isSameSite(place, before[at]));
-    return isSame ? [] : { consumer, from, places };
-  });
-  return [...blockages, ...changes];
-}
-
 /** Charges the time since the last sample to the current place of each call of a client or consumer, or async call. */
 export function sample(before: Charges, locator: Locator, event = 0): Charges {
   const { worldView, time } = locator;
@@ -121,8 +93,7 @@ export function sample(before: Charges, locator: Locator, event = 0): Charges {
       if (place.reason !== 'usual' && stride > most) [held, most] = [place, stride];
     }
   }
-  const blockages = noteBlockages(before, locator);
-  return { byPlace, blockages, sampledAt: time, nextEvent: event + locator.eventsToWait, held, causes: before.causes };
+  return { byPlace, sampledAt: time, nextEvent: event + locator.eventsToWait, held, causes: before.causes };
 }
 
 export function chargeEvent(before: Charges, event: TapeEvent, worldView: WorldView, times: SystemTimes): Charges {

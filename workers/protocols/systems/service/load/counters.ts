@@ -35,7 +35,6 @@ export type Snapshot = {
   readonly busy: Table<BusyTimes>;
   readonly traffic: Table<readonly Traffic[]>;
   readonly charges: Charges['byPlace'];
-  readonly blockages: Charges['blockages'];
 };
 
 /** The counts of one node, and those of its calls by their destination. */
@@ -52,7 +51,6 @@ export const firstSnapshot: Snapshot = {
   busy: emptyTable(),
   traffic: emptyTable(),
   charges: emptyTable(),
-  blockages: [],
 };
 export const noCounters: Counters = { nodes: emptyTable(), charges: noCharges };
 
@@ -131,8 +129,7 @@ export function takeSnapshot(counters: Counters, worldView: WorldView, time: Nan
   const { links, traffic } = worldView;
   const busy = measureBusy(worldView, worldView.nodes, time);
   const byLink = links.reduce((table, { id }, at) => tableSet(table, id, traffic[at]!), firstSnapshot.traffic);
-  const { byPlace, blockages } = counters.charges;
-  return { time, nodes, calls, busy, traffic: byLink, charges: byPlace, blockages };
+  return { time, nodes, calls, busy, traffic: byLink, charges: counters.charges.byPlace };
 }
 
 export function countEvent(counters: Counters, event: TapeEvent, worldView: WorldView, times: SystemTimes): Counters {

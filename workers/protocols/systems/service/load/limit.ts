@@ -2,15 +2,18 @@
 import {
   BUSY,
   SATURATED,
-  type Bottleneck,
+  type Limit,
   type PartLoad,
   type Saturation,
 } from '../../../../core/model/presentation/system.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { isWell } from '../../../../core/model/work/state.ts';
+import { grouped, maxBy } from '../../../../core/util/list.ts';
 import { tableGet } from '../../../../core/util/table.ts';
 import { chargesInPeriod } from './charges.ts';
 import { partName } from './locate.ts';
-import { measureFlows, shareOfPeriod, workingInstances, type Part, type Period } from './parts.ts';
+import { findConsumerGroup, measureFlows, shareOfPeriod, workingInstances, type Part, type Period } from './parts.ts';
+import { findOutstanding, sumOf } from './places.ts';
 
 /** How near a part is to the capacity of its workers, its pools or its rate limit. `load` counts its queue too. */
 export function saturationOfPart({ name, nodes, config }: Part, counts: PartLoad, period: Period): Saturation {
@@ -43,11 +46,13 @@ const isFull = ({ reason }: { readonly reason: string }): boolean =>
   ['waiting', 'pool', 'refusing', 'connections'].includes(reason);
 
 /**
- * The parts whose workers or connections wait at a saturated part, which has most of its load from them. More of them
+ * The parts whose workers or connections wait at a saturated or full part, which has most of its load from them. More of them
  * would only wait there too.
  */
-function listBlocked(saturations: readonly Saturation[], period: Period): string[] {
-  const saturated = saturations.filter(({ utilisation }) => utilisation >= SATURATED).map(({ name }) => name);
+function listBlocked(saturations: readonly Saturation[], full: readonly Limit[], period: Period): string[] {
+  const saturated = [...saturations.filter(({ utilisation }) => utilisation >= SATURATED), ...full].map(
+    ({ name }) => name,
+  );
   const queues = chargesInPeriod(period).filter(
     (each) => each.time > 0 && isFull(each) && saturated.includes(each.part),
   );
@@ -61,24 +66,41 @@ function listBlocked(saturations: readonly Saturation[], period: Period): string
 }
 
 /**
- * The limit: the worst hold-up at a saturated place (without any, at a full one), or else the busiest place. Hold-ups
- * come first, as a balancer or broker has no load to measure.
- * @param places the highest load first
- * @param holdUps the places at which requests waited or failed, the worst first
+ * The parts that were full: more than 1% of the requests failed there for lack of room, or a third of all their time
+ * was spent in its queue, with one waiting on average. The longest wait first, and then consumers that fall behind.
  */
-export function findLimit(
-  places: readonly Saturation[],
-  holdUps: readonly Bottleneck[],
-  period: Period,
-): Bottleneck | null {
-  const blocked = listBlocked(places, period);
-  const isUnblocked = ({ name }: Saturation | Bottleneck): boolean => !blocked.includes(name);
+function listFull(parts: readonly Part[], period: Period): Limit[] {
+  const { first, last, query } = period;
+  const { offered } = query.period === 'whole' ? query.report.headline : query.report.headline.recent;
+  const all = chargesInPeriod(period);
+  const waitMin = Math.max(last.time - first.time, sumOf(all, 'time') / 3);
+  const full = [...grouped(all.filter(isFull), ({ part }) => part)]
+    .filter(([, own]) => sumOf(own, 'time') >= waitMin || sumOf(own, 'failed') > Math.max(1, offered / 100))
+    .sort(([, a], [, b]) => sumOf(b, 'time') - sumOf(a, 'time') || sumOf(b, 'failed') - sumOf(a, 'failed'))
+    .map(([name, own]): Limit => {
+      const { reason } = maxBy(own, (each) => each[sumOf(own, 'failed') > 0 ? 'failed' : 'time'])!;
+      const instance = findOutstanding(own);
+      return { name, kind: 'part', reason: reason as Limit['reason'], ...(instance !== undefined && { instance }) };
+    });
+  const isBehind = (part: Part): boolean =>
+    !isWell(findConsumerGroup(part, query)?.state ?? 'healthy') &&
+    workingInstances(query.worldView, part.nodes).some(({ busy, calling }) => busy.size + calling.size > 0);
+  return [...full, ...parts.filter(isBehind).map(({ name }): Limit => ({ name, kind: 'part', reason: 'waiting' }))];
+}
+
+/**
+ * The limit: a part that was full and is saturated (if none is saturated, any that was full), or else the busiest place.
+ * Full parts come first, as a balancer has no load to measure.
+ * @param places the highest load first
+ */
+export function findLimit(places: readonly Saturation[], parts: readonly Part[], period: Period): Limit | null {
+  const allFull = listFull(parts, period);
+  const blocked = listBlocked(places, allFull, period);
+  const isUnblocked = ({ name }: Saturation | Limit): boolean => !blocked.includes(name);
   const saturations = places.filter(isUnblocked);
   const saturated = saturations.filter(({ load, utilisation }) => Math.min(load, utilisation) >= SATURATED);
-  const isSaturated = ({ name }: Bottleneck): boolean => saturated.some((each) => each.name === name);
-  const held = holdUps.filter(isUnblocked).find(saturated.length > 0 ? isSaturated : isFull);
-  if (held && isFull(held)) return held;
-  // A saturated link or a slow part has no queue to name, only its utilisation.
-  const busiest = saturations.find(({ name, utilisation }) => (held ? name === held.name : utilisation >= BUSY));
-  return busiest ? { ...busiest, reason: 'busy', failed: 0 } : null;
+  const isSaturated = ({ name }: Limit): boolean => saturated.some((each) => each.name === name);
+  const full = allFull.filter(isUnblocked).find((each) => saturated.length === 0 || isSaturated(each));
+  const busiest = saturations.find(({ utilisation }) => utilisation >= BUSY);
+  return full ?? (busiest ? { ...busiest, reason: 'busy' } : null);
 }

@@ -1,6 +1,6 @@
 /** Follows a request down its calls to its current place. A queued request takes the place of those ahead of it. */
 import type { WorldView } from '../../../../core/model/invariant.ts';
-import type { Bottleneck, SystemTimes } from '../../../../core/model/presentation/system.ts';
+import type { Limit, SystemTimes } from '../../../../core/model/presentation/system.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { otherEnd, type LinkSpec, type NodeId } from '../../../../core/model/topology.ts';
 import { isObject } from '../../../../core/util/json.ts';
@@ -18,7 +18,16 @@ import { spanOf } from '../trace.ts';
 export type RequestSite = {
   readonly part: string;
   readonly node: NodeId;
-  readonly reason: Bottleneck['reason'] | 'usual';
+  readonly reason:
+    | Exclude<Limit['reason'], 'busy'>
+    | 'down'
+    | 'paused'
+    | 'not-ready'
+    | 'none-ready'
+    | 'leaderless'
+    | 'erring'
+    | 'slow'
+    | 'usual';
   readonly caller: NodeId | null;
   /** The nodes whose calls lead there, the first caller first. */
   readonly via: readonly NodeId[];

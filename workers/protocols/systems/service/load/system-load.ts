@@ -1,7 +1,5 @@
-/** Reads a system's counters: the load on its parts, its limit, and the cause of its failures and delays. */
-import { hasEnoughForRate, isCutShort } from '../../../../core/model/work/measure.ts';
-import type { Bottleneck, PartLoad, SystemFold, SystemQuery } from '../../../../core/model/presentation/system.ts';
-import { listCauses, listHoldUps } from './cause.ts';
+/** Reads a system's counters: the load on its parts, its limit, and where requests failed and waited. */
+import type { Limit, PartLoad, SystemFold, SystemQuery } from '../../../../core/model/presentation/system.ts';
 import { sample } from './charges.ts';
 import {
   copyCounters,
@@ -15,17 +13,14 @@ import {
 import { findLimit, saturationOfPart, saturationsOfLink } from './limit.ts';
 import { Locator } from './locate.ts';
 import { hasWorkers, listParts, measureFlows, measurePart, measureRegions } from './parts.ts';
+import { listPlaces } from './places.ts';
 
-export function describeBottleneck(role: 'cause' | 'limit', bottleneck: Bottleneck, period: SystemQuery['period']) {
-  const { name, instance, kind, reason, utilisation = 0, missing, stopped } = bottleneck;
-  if (missing && role === 'cause') {
-    const key = `service.cause.${missing.count > 1 ? 'several-missing' : 'missing'}.${missing.reason}`;
-    return { key, args: { part: name, missing: missing.name, stopped: missing.count } };
-  }
-  if (stopped && role === 'cause') return { key: `service.cause.instances.${reason}`, args: { part: name, stopped } };
+const RATE_UNITS_MIN = 10;
+
+function describeLimit({ name, instance, kind, reason, utilisation = 0 }: Limit, period: SystemQuery['period']) {
   // The cards show the recent utilisation, and a second percentage would seem to contradict them.
   const omitsPercent = reason === 'busy' && period === 'recent';
-  const key = `service.${role}.${kind}.${omitsPercent ? 'closest' : reason}`;
+  const key = `service.limit.${kind}.${omitsPercent ? 'closest' : reason}`;
   const args = {
     part: instance ?? name,
     ...(kind === 'link' && { link: name }),
@@ -54,26 +49,20 @@ export const systemLoad: SystemFold<Counters> = {
       ...measured.map(([part, load]) => saturationOfPart(part, load, snapshots)),
       ...worldView.links.flatMap(({ id }) => saturationsOfLink(id, snapshots)),
     ].sort((a, b) => b.load - a.load);
-    const holdUps = listHoldUps(parts, snapshots, locator);
-    const [cause = null, ...otherCauses] = listCauses(holdUps, snapshots);
-    const { recent } = report.headline;
-    const isLongEnough = query.period === 'whole' || !isCutShort(recent.period, window);
-    // Rates, and so a limit, mean nothing in a short time with few requests.
-    const hasRates = isLongEnough || hasEnoughForRate(recent);
-    const limit = hasRates ? findLimit(saturations, holdUps, snapshots) : null;
-    const bottleneck = cause ?? limit;
-    const isBottleneck = ({ name }: PartLoad): number => Number(name === bottleneck?.name);
+    const { done, failed } = report.headline;
+    // Rates, and so a limit, mean nothing in a run's first moments.
+    const hasRates = query.period === 'whole' || time >= window || done + failed >= RATE_UNITS_MIN;
+    const limit = hasRates ? findLimit(saturations, parts, snapshots) : null;
+    const isLimit = ({ name }: PartLoad): number => Number(name === limit?.name);
     return {
-      parts: loads.toSorted((a, b) => isBottleneck(b) - isBottleneck(a)),
-      cause,
-      otherCauses,
+      parts: loads.toSorted((a, b) => isLimit(b) - isLimit(a)),
+      places: listPlaces(snapshots),
       limit,
-      bottleneck,
       saturations,
       hasRates,
       flows: measureFlows(snapshots),
       byRegion: measureRegions(parts.filter(hasWorkers), snapshots),
-      warning: bottleneck && describeBottleneck(cause ? 'cause' : 'limit', bottleneck, query.period),
+      warning: limit && describeLimit(limit, query.period),
     };
   },
 };
