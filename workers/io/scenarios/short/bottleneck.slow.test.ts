@@ -131,7 +131,7 @@ describe('the bottleneck', () => {
 
   test('is the shard that stands out, behind blocked workers', () => {
     const parts = 'api: { is: service, blocking: true, calls: db }, db: { is: database, shards: 2, workers: 2 }';
-    expect(find(parts, '{ at: 2s, configure: db-1, set: { work: 300ms } }')).toMatchObject({
+    expect(find(parts, '{ at: 100ms, configure: db-1, set: { work: 300ms } }')).toMatchObject({
       name: 'db',
       instance: 'db-1',
     });

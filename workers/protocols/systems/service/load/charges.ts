@@ -2,7 +2,7 @@
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { SystemTimes } from '../../../../core/model/presentation/system.ts';
-import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { joinNames } from '../../../../core/util/names.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import { configOf } from '../../../shared/folds/access.ts';
@@ -10,13 +10,8 @@ import { service } from '../protocol.ts';
 import { FailureTracer, isFailure, type Causes } from './failures.ts';
 import { Locator, SAMPLES_A_WINDOW, type RequestSite } from './locate.ts';
 
-/** `since`: the time of the first charge. `failedAt`: that of the latest failure. */
-export type Charge = RequestSite & {
-  readonly since: Nanoseconds;
-  readonly time: Nanoseconds;
-  readonly failed: number;
-  readonly failedAt: Nanoseconds;
-};
+/** The waiting time and the failures that are counted at one place. */
+export type Charge = RequestSite & { readonly time: Nanoseconds; readonly failed: number };
 
 export type Charges = {
   readonly byPlace: Table<Charge>;
@@ -36,18 +31,13 @@ export const noCharges: Charges = {
   causes: emptyTable(),
 };
 
-/** A failed request weighs as much as a wait for the usual timeout. */
-export const FAILURE_WEIGHT = 10 * SECOND;
 const CALLS_A_SAMPLE = 8;
 
-/** A request that waits for a worker or a connection gets its turn; whatever holds those is charged in its place. */
-export const isQueue = ({ reason }: { readonly reason: string }): boolean => reason === 'waiting' || reason === 'pool';
-
 /** @param time how long requests have waited at the place; null for a failure */
-function charge(byPlace: Table<Charge>, place: RequestSite, now: Nanoseconds, time: Nanoseconds | null): Table<Charge> {
+function charge(byPlace: Table<Charge>, place: RequestSite, time: Nanoseconds | null): Table<Charge> {
   const { part, node, reason, caller, via, blocked } = place;
   const key = joinNames([node, caller ?? '', reason, via[0] ?? '', via.at(-1) ?? '']);
-  const before = tableGet(byPlace, key) ?? { since: now, time: 0, failed: 0, failedAt: 0, blocked: null };
+  const before = tableGet(byPlace, key) ?? { time: 0, failed: 0, blocked: null };
   // Built field by field: a spread that adds keys would cost a slow system a twentieth of its run time.
   return tableSet(byPlace, key, {
     part,
@@ -56,10 +46,8 @@ function charge(byPlace: Table<Charge>, place: RequestSite, now: Nanoseconds, ti
     caller,
     via,
     blocked: blocked ?? before.blocked,
-    since: before.since,
     time: before.time + (time ?? 0),
     failed: before.failed + Number(time === null),
-    failedAt: time === null ? now : before.failedAt,
   });
 }
 
@@ -89,7 +77,7 @@ export function sample(before: Charges, locator: Locator, event = 0): Charges {
     const stride = Math.max(1, calls.length / CALLS_A_SAMPLE);
     for (let at = stride / 2; at < calls.length; at += stride) {
       const place = locator.ofCall(node, calls[Math.floor(at)]!);
-      byPlace = charge(byPlace, place, time, stride * (time - before.sampledAt));
+      byPlace = charge(byPlace, place, stride * (time - before.sampledAt));
       if (place.reason !== 'usual' && stride > most) [held, most] = [place, stride];
     }
   }
@@ -104,6 +92,6 @@ export function chargeEvent(before: Charges, event: TapeEvent, worldView: WorldV
   const sampled = isDue ? sample(before, locator, event.event) : before;
   if (!hasFailed) return sampled;
   const tracer = new FailureTracer(sampled, event, locator);
-  const byPlace = tracer.trace().reduce((table, place) => charge(table, place, event.time, null), sampled.byPlace);
+  const byPlace = tracer.trace().reduce((table, place) => charge(table, place, null), sampled.byPlace);
   return { ...sampled, byPlace, causes: tracer.causes };
 }
