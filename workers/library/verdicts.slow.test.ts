@@ -168,3 +168,11 @@ test('a failure after many faults shrinks to one or two with their repairs, and 
   expect(story.filter(({ kind }) => kind === 'fault').length).toBeLessThanOrEqual(4);
   expect(story.findLast(({ kind }) => kind === 'step')?.text).toMatch(/receives Append .*; log \[term .*\] → \[/);
 }, 120_000);
+
+test('an expectation is not met if a planned event never happens', async () => {
+  const options = { until: '1s', expect: ['done >= 0'] };
+  const verdictWith = async (at: string) =>
+    (await simulate(fixed, { ...options, events: [{ at, crash: 'n2' }] })).expectations[0];
+  expect(await verdictWith('500ms')).toMatchObject({ met: true });
+  expect(await verdictWith('5s')).toMatchObject({ met: false, incomplete: expect.stringContaining('never happens') });
+});
