@@ -196,9 +196,11 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
   const hasFailed = missed.length > 0 || (method.isOfCapacity && measurement.steady === false);
   if (isOfLimit && hasFailed) return measurement;
   if (scenario.seed !== firstSeed) return { ...measurement, missed };
+  // Further seeds only add requests: they take the length that this run has chosen, without its checks of capacity.
+  const further = { ...method, isOfCapacity: false, metrics: [], until: measurement.capacity?.until ?? method.until };
   function* runSeed(seed: number) {
     yield;
-    return measureSeed({ ...scenario, seed }, registry, method).run;
+    return measureSeed({ ...scenario, seed }, registry, further).run;
   }
   const pooled = finish(judgeOverSeeds(open, { ...run, seed: firstSeed }, runSeed));
   const gaps = [...(measurement.gaps ?? []), ...pooled.flatMap(({ incomplete }) => incomplete ?? [])];

@@ -12,7 +12,8 @@ const scenarios = blocksOf('yaml').filter(({ text }) => /^(parts|run):/m.test(te
 test.each(scenarios)('a scenario in $file runs', async ({ text }) => {
   const file = temporaryFile('example.yaml', text);
   await writeReadersFiles(path.dirname(file));
-  const { status, error } = await say(['run', file, '--until', '300ms']);
+  // A run that is cut short meets no expectation.
+  const { status, error } = await say(['run', file, ...(/^expect:/m.test(text) ? [] : ['--until', '300ms'])]);
   expect({ status, error }).toEqual({ status: 0, error: '' });
 });
 
