@@ -26,7 +26,7 @@ function endOfProbes({ processes }: Scenario): Nanoseconds {
   const ends = processes.map(({ protocol, config }) => {
     if (protocol !== 'probe' || !config['from']) return 0;
     const { start, count, interval } = { ...defaultsOf(probeSettings, config), ...config };
-    return Number(start) + Number(count) * Number(interval) + SECOND;
+    return start + count * interval + SECOND;
   });
   return Math.max(0, ...ends);
 }

@@ -76,7 +76,9 @@ function describeEarlyEnd(kernel: Kernel, end: End): string | null {
   const ends = `The run ends at ${seconds(end.events === Infinity && !end.atQuiescence ? end.until : time)}`;
   const next = setup.interventions[world.intervention];
   if (next) {
-    const action = 'node' in next.do ? `${next.do.kind} ${String(next.do.node)}` : next.do.kind;
+    const action = [next.do.kind, 'node' in next.do && next.do.node]
+      .filter((word) => typeof word === 'string')
+      .join(' ');
     return `${ends}, so its event "${action}" at ${seconds(next.at.time)} never happens.`;
   }
   const { processes, workload } = setup.scenario;

@@ -73,7 +73,8 @@ function numbersIn(rows: readonly Row[], columns: readonly Named[]): (text: stri
 const SERIAL_DATES = { first: 36_526, last: 73_050, spread: 104 };
 
 /** @throws InputError for bare numbers that may as well be a spreadsheet's dates as seconds */
-function checkNotSerial(cells: readonly { readonly text: string; readonly line: number }[]): void {
+function checkNotSerial(cells: readonly { readonly text: string; readonly line: number }[], unit: bigint | null): void {
+  if (unit !== null) return;
   const first = Number(cells[0]?.text);
   const isNear = ({ text }: { readonly text: string }): boolean =>
     Math.abs(Number(text) - first) <= SERIAL_DATES.spread;
@@ -141,7 +142,7 @@ function tabled(header: Row, rows: readonly Row[], clock: Clock): Traced[] {
       request(clock.time(spelled, text, line), key ? (fields[key.at] ?? '').normalize('NFC') : '', duration),
     );
   }
-  if (time.unit === null) checkNotSerial(times);
+  checkNotSerial(times, time.unit);
   return requests;
 }
 
@@ -173,7 +174,7 @@ function listed(text: string, clock: Clock): Traced[] {
     for (const field of fields) requests.push(clock.time(spelledTime(field, null), field, line));
     for (const field of fields) times.push({ text: field, line });
   }
-  checkNotSerial(times);
+  checkNotSerial(times, null);
   return requests;
 }
 

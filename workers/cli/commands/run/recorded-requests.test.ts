@@ -182,7 +182,7 @@ test('a log without statuses has delays, but no reliability', async () => {
     reliability: null,
     onTime: null,
   });
-  const statusOf = async (command: string, text: string) => (await say([command, file, '--expect', text])).status;
+  const statusOf = async (command: string, wish: string) => (await say([command, file, '--expect', wish])).status;
   expect(await statusOf('run', 'delayP99Ms<30')).toBe(0);
   expect(await statusOf('run', 'failed==0')).toBe(1);
   expect(await statusOf('sweep', 'reliability>=99%')).toBe(1);

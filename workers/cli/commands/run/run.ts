@@ -225,18 +225,25 @@ export async function run(
   const summary = { ...summaryOf(scenario, kernel, digest, end), expectations, warnings, ...partial, followed };
   if (steps) await writeSteps(steps, summary, summary.violations, options, terminal);
   else if (options.json) await terminal.write(jsonText(summary));
-  else
-    await terminal.write(
-      summaryText(summary, kernel, time, options.verbose === true) + (following?.followedText(followed) ?? ''),
-    );
+  else {
+    const text = summaryText(summary, kernel, time, options.verbose === true);
+    await terminal.write(text + (following?.followedText(followed) ?? ''));
+  }
   if (stopped) throw stopped;
   if (interrupted) terminal.fail(interruptedText(summary.events, isPartial && writesEvents(options)));
-  const missed = interrupted ? [] : expectations.filter(({ met, incomplete }) => !met && incomplete === undefined);
-  for (const each of steps ? missed : [])
+  return statusOf(kernel, verdict, options, context);
+}
+
+/** @param verdict null after an interruption */
+function statusOf(kernel: Kernel, verdict: Verdict | null, options: RunOptions, { terminal, signal }: Context): number {
+  const missed = verdict?.expectations.filter(({ met, incomplete }) => !met && incomplete === undefined) ?? [];
+  // The tables of `--steps` take the place of the summary that names them.
+  for (const each of options.steps ? missed : []) {
     terminal.fail(`netsplit: ${verdictLine(each, kernel.folds.subject.unit, [])}`);
-  if (summary.violations.length + missed.length > 0) return 1;
-  if (!verdict) return interruptedStatus(signal);
-  return strictStatus(verdict.gaps, { ...options, expect: scenario.expect }, terminal);
+  }
+  if (kernel.world.violations.length + missed.length > 0) return 1;
+  if (!verdict) return interruptedStatus(signal());
+  return strictStatus(verdict.gaps, { ...options, expect: kernel.setup.scenario.expect }, terminal);
 }
 
 /** Loads the code of `--follow` only on demand: it needs all protocols' texts, which add a third to a run's memory. */

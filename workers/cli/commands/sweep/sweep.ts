@@ -259,8 +259,9 @@ function writeFiles(result: SweepResult, { csv, svg }: SweepOptions, terminal: T
 
 function limitStatus(result: SweepResult, options: SweepOptions, context: Context): number {
   const { value, beyond, restsOnDefaults } = result.limit!;
-  if (restsOnDefaults)
+  if (restsOnDefaults) {
     return searchStatus(result, ['The limit would rest on default times of work.'], options, context);
+  }
   const open = !beyond && 'The search ended before it found the limit.';
   return value === null ? 1 : searchStatus(result, [open, ...listGaps(result)], options, context);
 }
