@@ -116,18 +116,18 @@ until: 5s`,
   await expect(card).toContainText('6/s');
 });
 
-test('a condition stands on its part’s card while it lasts, also backwards', async ({ page }) => {
+test('a condition stands at its part’s card while it lasts, also backwards', async ({ page }) => {
   await openDesign(
     page,
     `parts: { web: { is: clients, rate: 6/s, calls: db }, db: { is: database, count: 2, failover: 2s } }
 events: [{ at: 1s, crash: db-1 }]
 until: 6s`,
   );
-  const card = page.locator('[data-part="db"]');
+  const conditions = page.locator('.part:has([data-part="db"]) .conditions');
   await goTo(page, '5s');
-  await expect(card).not.toContainText('no primary');
+  await expect(conditions).toBeEmpty();
   await goTo(page, '2s');
-  await expect(card.getByText('no primary')).toBeInViewport({ ratio: 1 });
+  await expect(conditions).toHaveText('no primary');
 });
 
 test('a cluster that has lost its majority says so at a server', async ({ page }) => {

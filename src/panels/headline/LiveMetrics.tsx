@@ -27,10 +27,7 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
   const ofAnswer = answer ? answerFigures(answer, isAtAnswer, text) : [];
   // A finite job has no window. The answer's figures replace its own.
   const shown = ofResult ? (ofAnswer.length > 0 ? ofAnswer : ofResult) : figures.filter(({ id }) => id !== 'key');
-  const sample = describeSample(
-    runs.flatMap(({ now }) => now ?? []),
-    text,
-  );
+  const present = runs.flatMap(({ now }) => now ?? []);
   const failure = useStore(session.store, (state) => state.previewedFailure)?.titleAt(session.player.playhead.time);
   const only = runs.length === 1 ? runs[0]! : null;
   const look = only?.report ? describeState(only.report, only.hasErrors, text).look : undefined;
@@ -53,7 +50,7 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
             {failure ? text('headline.while', { failure }) : periodName(subject, text)}{' '}
           </span>
           {subject.unit === 'packets' ? null : runs.map((run) => <State key={run.letter} run={run} />)}
-          <small className="statedetail">{sample}</small>
+          <small className="statedetail">{describeSample(subject, present, text)}</small>
         </Cell>
       ) : null}
     </section>

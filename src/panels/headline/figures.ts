@@ -166,9 +166,15 @@ export const periodName = ({ window }: HeadlineSubject, text: Translate): string
   text('headline.last', { window: formatDuration(window) });
 
 /** Says that delay and reliability reach back beyond the window; empty if they do so in no run. */
-export function describeSample(readings: readonly HeadlineReading[], text: Translate): string {
+export function describeSample(
+  { unit }: HeadlineSubject,
+  readings: readonly HeadlineReading[],
+  text: Translate,
+): string {
   const counts = readings.flatMap(({ lastUnits }) => (lastUnits ? lastUnits.done + lastUnits.failed : []));
-  return counts.length === 0 ? '' : text('headline.sample', { count: Math.max(...counts) });
+  return counts.length === 0
+    ? ''
+    : text('headline.sample', { count: Math.max(...counts), unit: nameUnit(unit)[currentLanguage()] });
 }
 
 /**

@@ -4,7 +4,7 @@ export const texts = {
   'headline.open-story': 'Show what happened',
   'headline.none': 'none yet',
   'headline.last': 'last {window}',
-  'headline.sample': 'delay, reliability: last {count}',
+  'headline.sample': 'delay, reliability: last {count} {unit}',
   'headline.scope': '{unit}, {period}',
   'headline.entries.left-out':
     '{formula}. Not counted: the scenario’s requests to a follower or a crashed server, unless the clients are stuck with that server.',

@@ -3,7 +3,7 @@ export const texts = {
   'headline.open-story': '查看事件经过',
   'headline.none': '暂无',
   'headline.last': '最近 {window}',
-  'headline.sample': '时延、可靠性取最近 {count} 个',
+  'headline.sample': '时延、可靠性取最近 {count} 个{unit}',
   'headline.scope': '{unit}，{period}',
   'headline.entries.left-out':
     '{formula}。不计入：场景发给跟随者或已崩溃服务器的请求（除非客户端一直卡在这台服务器上）。',

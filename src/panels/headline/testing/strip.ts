@@ -36,6 +36,6 @@ export function readStrip(
     reliability: shown('reliability'),
     state: spaced(words),
     look,
-    sample: describeSample([report.headline], translate),
+    sample: describeSample(kernel.folds.subject, [report.headline], translate),
   };
 }

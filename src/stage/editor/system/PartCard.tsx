@@ -72,10 +72,11 @@ function hasBottleneck({ card, frame, measures }: Props): boolean {
   return kind === 'part' && name === card.part && region === card.region;
 }
 
-/** The conditions of the card's part that stand at one of its own nodes. */
-function listConditions({ measures, card }: Props, instances: readonly string[]) {
+/** A part in several regions has a card in each. A condition stands at the one with its first node that is up. */
+function listConditions({ measures, card, frame }: Props, instances: readonly string[]) {
+  const isUp = (id: string) => frame?.nodes.some(({ spec, up }) => spec.id === id && up);
   return (measures?.conditions ?? []).filter(
-    ({ part, nodes }) => part === card.part && nodes.some((node) => instances.includes(node)),
+    ({ part, nodes }) => part === card.part && instances.includes(nodes.find(isUp) ?? nodes[0]!),
   );
 }
 
@@ -120,23 +121,24 @@ export function PartCard(
         type="button"
         data-part={part}
         data-severity={severity}
+        title={conditions.map(({ text }) => text[language]).join('\n') || undefined}
         className={classes('partcard', states)}
         {...handlers}
       >
         <span className="cardlines">
           <Heading {...props} length={length} isBottleneck={states.bottleneck} />
           {part === findWaiting(path, form) ? <PendingCalls {...props} callee={path.at(-1)!} /> : null}
-          {conditions.map((condition) => (
-            <span key={identifyCondition(condition)} className="condition" title={condition.text[language]}>
-              {condition.label[language]}{' '}
-            </span>
-          ))}
           {figure && !isFull ? <strong>{figure}</strong> : state}
         </span>
       </button>
       <small>
         {isFull && figure} {note}
       </small>
+      <div className="conditions">
+        {conditions.map((condition) => (
+          <p key={identifyCondition(condition)}>{condition.label[language]}</p>
+        ))}
+      </div>
       <CrashButtons {...props} />
     </div>
   );
