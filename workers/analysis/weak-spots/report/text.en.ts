@@ -38,7 +38,7 @@ export const texts = {
   'spots.alone': 'Each part alone harms: {counts}',
   'spots.alone.others': 'others 0',
   'spots.alone.separator': ', ',
-  'spots.alone.none': 'No part does harm alone',
+  'spots.alone.none': 'No part alone makes work fail or wait too long',
   'spots.figure.lost': '{share} lost',
   'spots.figure.time': '{share} of the time',
   'spots.figure.violation': '{check} fails',

@@ -37,7 +37,7 @@ export const texts = {
   'spots.alone': '各组件单独故障时影响：{counts}',
   'spots.alone.others': '其余 0',
   'spots.alone.separator': '，',
-  'spots.alone.none': '任何组件单独故障都没有影响',
+  'spots.alone.none': '任何组件单独故障都不会造成失败或逾期',
   'spots.figure.lost': '{share} 丢失',
   'spots.figure.time': '{share} 的时间停顿',
   'spots.figure.violation': '{check} 不通过',

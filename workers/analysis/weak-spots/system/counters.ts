@@ -100,11 +100,11 @@ function findOverloads(state: TrialState, { waited, failed }: Places) {
 /** The part at which requests queue, and its load over its throughput: 1 if callers that wait hide the overload. */
 export function findQueue(state: TrialState, places: Places): Cause['overload'] {
   const { during, after } = findOverloads(state, places);
-  const later = state.after && findPlaces(state, state.after);
-  const queueIn = (some: Places | null) => [some?.waited, some?.failed].find((place) => place && isQueue(place))?.part;
-  const { part = queueIn(later) ?? state.failure.growingQueue, factor = 1 } =
-    during ?? (queueIn(places) ? { part: queueIn(places) } : (after ?? {}));
-  return part === null ? null : { part, factor };
+  const queueIn = ({ waited, failed }: Places) => [waited, failed].find((place) => place && isQueue(place));
+  const later = state.after && queueIn(findPlaces(state, state.after));
+  const queue = during ?? queueIn(places) ?? after ?? later;
+  const part = queue?.part ?? state.failure.growingQueue;
+  return part === null ? null : { part, factor: queue && 'factor' in queue ? queue.factor : 1 };
 }
 
 function describeOverloads(state: TrialState, places: Places): PartClause[] {

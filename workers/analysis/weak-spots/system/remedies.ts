@@ -532,17 +532,19 @@ function listForConditions(design: Design, { conditions = [] }: Spot): Combinati
   });
 }
 
-/** Whether a change sets what one of the trial's conditions names. */
-function mendsCondition(remedies: readonly Remedy[], { conditions = [] }: Spot): boolean {
-  const named = conditions.flatMap(({ part, settings }) => settings.map((setting) => `${part}.${setting}`));
-  return remedies.some(({ set }) => named.some((name) => name in set));
+/** The order of trying: the settings of a deployed part, then those that a condition names, then the others. */
+function rankOf(remedies: readonly Remedy[], { fault, target, conditions = [] }: Spot): number {
+  const changed = remedies.flatMap(({ set }) => Object.keys(set));
+  const isOfRollout = changed.every((name) => name.startsWith(`${target}.`)) && !remedies.some(({ adds }) => adds);
+  if (fault === 'deploy' && isOfRollout) return 0;
+  return conditions.some(({ part, settings }) => settings.some((name) => changed.includes(`${part}.${name}`))) ? 1 : 2;
 }
 
 const countsFails = (part: Part): boolean => [settingOf(part, 'maxFails')].flat().some(Boolean);
 
 const when = (applies: boolean, parts: readonly Part[]): readonly Part[] => (applies ? parts : []);
 
-/** Each entry is one change to try, the smallest first, and among equals those that a condition names. */
+/** Each entry is one change to try, the smallest first. */
 export function listRemedies(design: Design, spot: Spot): Remedy[][] {
   const { cause, fault, kind, target } = spot;
   const named = (...some: readonly (string | undefined)[]) => design.parts.filter(({ name }) => some.includes(name));
@@ -648,8 +650,7 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
   // A slow instance keeps its share of the calls, so more instances alone only dilute it, unless it has a queue.
   const dilutes = ({ adds }: Remedy) =>
     fault === 'slow' && adds?.part === spot.parts[0] && adds?.part !== spot.growingQueue;
-  const rankOf = (remedies: Remedy[]): number => Number(!mendsCondition(remedies, spot));
   return [...distinct.values()]
     .filter((each) => !each.every(dilutes))
-    .sort((a, b) => a.length - b.length || rankOf(a) - rankOf(b));
+    .sort((a, b) => a.length - b.length || rankOf(a, spot) - rankOf(b, spot));
 }
