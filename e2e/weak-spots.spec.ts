@@ -66,7 +66,7 @@ test('an engineer finds the weak spots of a file, watches the worst, asks for th
   const reader = await page.context().newPage();
   await reader.setContent(report);
   await expect(reader.getByRole('heading', { level: 1 })).toContainText(capacity);
-  await expect(reader.getByRole('row', { name: /^api (crashes|hangs)/ })).toBeVisible();
+  await expect(reader.getByRole('row', { name: /^api (crashes|hangs)/ }).first()).toBeVisible();
 });
 
 const firstDesign = `parts:

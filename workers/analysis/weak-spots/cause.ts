@@ -2,7 +2,7 @@
  * The reason of a weak spot. Each statement is a condition that the run without the failure lacks, a counter, or a
  * setting of the design. None claims that it has caused another.
  */
-import type { Cause, Failure, Statement } from '../../core/contract/weak-spots.ts';
+import type { Cause, Failure, Spot, Statement } from '../../core/contract/weak-spots.ts';
 import { describeCondition, type ConditionPeriod } from '../../core/model/condition.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { grouped } from '../../core/util/list.ts';
@@ -36,6 +36,13 @@ function stateClause({ kind, part, key, slots, label = 'waits' }: PartClause): L
   return { kind, part, text, label: inEachLanguage((write) => write(`label.${label}`)) };
 }
 
+/** The statements about the parts that do harm alone come first, and within each list those about the worst part. */
+function putHarmingFirst(lists: readonly Labelled[][], alone: Spot['alone'] = []): Labelled[] {
+  const harmOf = ({ part }: Statement): number => alone.find(({ target }) => target === part)?.harmed ?? 0;
+  const sorted = lists.flatMap((list) => list.toSorted((a, b) => harmOf(b) - harmOf(a)));
+  return sorted.sort((a, b) => Math.sign(harmOf(b)) - Math.sign(harmOf(a)));
+}
+
 /**
  * @param conditions those that the failure has added
  * @param system null unless the run is a system
@@ -44,12 +51,7 @@ function stateClause({ kind, part, key, slots, label = 'waits' }: PartClause): L
 export function describeCause(conditions: readonly ConditionPeriod[], system: TrialState | null): Cause | null {
   const places = system && findPlaces(system, system.during);
   const clauses = places ? listCounters(system, places, listDesignFacts(system)) : [];
-  // The statements about the parts that do harm alone come first.
-  const harmOf = ({ part }: Statement): number =>
-    system?.failure.alone?.find(({ target }) => target === part)?.harmed ?? 0;
-  const statements = [...conditions.map(stateCondition), ...clauses.map(stateClause)].sort(
-    (a, b) => harmOf(b) - harmOf(a),
-  );
+  const statements = putHarmingFirst([conditions.map(stateCondition), clauses.map(stateClause)], system?.failure.alone);
   const [first] = statements;
   if (!first) return null;
   const path = places ? pathTo(places.waited ?? places.failed, system, first.part) : [];

@@ -196,9 +196,9 @@ export function listCounters(state: TrialState, places: Places, designFacts: rea
     ...describeRefusedConnections(state),
     ...describeReactions(state),
     ...designFacts,
-    ...describeRetries(state),
     ...describeNewPrimaries(state),
     ...describePlaces(places, state),
+    ...describeRetries(state),
   ];
 }
 
