@@ -131,7 +131,7 @@ test('names from files stay text in Markdown', async () => {
   const run = { 'link-state': {}, probe: { from: 'a', to: 'c', interval: '50ms' } };
   const line = temporaryFile('_a_.yaml', JSON.stringify({ nodes, links: { shape: 'line' }, run, until: '2s' }));
   const rendered = async (...args: string[]) => marked((await say([...args, '--format', 'markdown'])).out);
-  expect(await rendered('weak-spots', line, '--faults', 'crash')).toContain('<li># &lt;b&gt;|*x* crashes');
+  expect(await rendered('weak-spots', line, '--faults', 'crash')).toContain('<td># &lt;b&gt;|*x* crashes</td>');
   expect(await rendered('compare', line, line, '--weak-spots', '--faults', 'crash')).toContain(
     '<td># &lt;b&gt;|*x* crashes</td>',
   );
