@@ -25,7 +25,7 @@ function fitColumns(rows: readonly WrappedRow[]): number[] {
   const widths = rows[0]!.map((_cell, column) => Math.max(...rows.flatMap((row) => row[column]!.map(width))));
   const room = COLUMNS - GAP * (widths.length - 1);
   while (widths.reduce((sum, each) => sum + each) > room) {
-    const weights = widths.with(-1, widths.at(-1)! / 2);
+    const weights = widths.with(widths.length - 1, widths.at(-1)! / 2);
     widths[weights.indexOf(Math.max(...weights))]!--;
   }
   return widths;

@@ -27,8 +27,9 @@ function describeFinding(finding: Finding, language: Language): Harm {
   if (costOf(finding) > 0) {
     return { who, much: text(`spots.figure.${nameCost(finding)}`, { share: formatShare(costOf(finding)) }) };
   }
-  if (finding.kind === 'missing')
+  if (finding.kind === 'missing') {
     return { who, much: text('spots.figure.missing', { share: formatShare(finding.size) }) };
+  }
   return { who, much: [without, changed].map(({ delayMeanMs }) => formatTime(delayMeanMs ?? 0)).join(' → ') };
 }
 

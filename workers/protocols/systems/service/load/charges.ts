@@ -10,8 +10,12 @@ import { service } from '../protocol.ts';
 import { FailureTracer, isFailure, type Causes } from './failures.ts';
 import { Locator, SAMPLES_A_WINDOW, type RequestSite } from './locate.ts';
 
-/** The waiting time and the failures that are counted at one place. */
-export type Charge = RequestSite & { readonly time: Nanoseconds; readonly failed: number };
+/** The waiting time and the failures that are counted at one place. `failedAt`: the time of the latest failure. */
+export type Charge = RequestSite & {
+  readonly time: Nanoseconds;
+  readonly failed: number;
+  readonly failedAt: Nanoseconds;
+};
 
 export type Charges = {
   readonly byPlace: Table<Charge>;
@@ -34,10 +38,10 @@ export const noCharges: Charges = {
 const CALLS_A_SAMPLE = 8;
 
 /** @param time how long requests have waited at the place; null for a failure */
-function charge(byPlace: Table<Charge>, place: RequestSite, time: Nanoseconds | null): Table<Charge> {
+function charge(byPlace: Table<Charge>, place: RequestSite, now: Nanoseconds, time: Nanoseconds | null): Table<Charge> {
   const { part, node, reason, caller, via, blocked } = place;
   const key = joinNames([node, caller ?? '', reason, via[0] ?? '', via.at(-1) ?? '']);
-  const before = tableGet(byPlace, key) ?? { time: 0, failed: 0, blocked: null };
+  const before = tableGet(byPlace, key) ?? { time: 0, failed: 0, failedAt: 0, blocked: null };
   // Built field by field: a spread that adds keys would cost a slow system a twentieth of its run time.
   return tableSet(byPlace, key, {
     part,
@@ -48,6 +52,7 @@ function charge(byPlace: Table<Charge>, place: RequestSite, time: Nanoseconds | 
     blocked: blocked ?? before.blocked,
     time: before.time + (time ?? 0),
     failed: before.failed + Number(time === null),
+    failedAt: time === null ? now : before.failedAt,
   });
 }
 
@@ -77,7 +82,7 @@ export function sample(before: Charges, locator: Locator, event = 0): Charges {
     const stride = Math.max(1, calls.length / CALLS_A_SAMPLE);
     for (let at = stride / 2; at < calls.length; at += stride) {
       const place = locator.ofCall(node, calls[Math.floor(at)]!);
-      byPlace = charge(byPlace, place, stride * (time - before.sampledAt));
+      byPlace = charge(byPlace, place, time, stride * (time - before.sampledAt));
       if (place.reason !== 'usual' && stride > most) [held, most] = [place, stride];
     }
   }
@@ -92,6 +97,6 @@ export function chargeEvent(before: Charges, event: TapeEvent, worldView: WorldV
   const sampled = isDue ? sample(before, locator, event.event) : before;
   if (!hasFailed) return sampled;
   const tracer = new FailureTracer(sampled, event, locator);
-  const byPlace = tracer.trace().reduce((table, place) => charge(table, place, null), sampled.byPlace);
+  const byPlace = tracer.trace().reduce((table, place) => charge(table, place, event.time, null), sampled.byPlace);
   return { ...sampled, byPlace, causes: tracer.causes };
 }
