@@ -170,6 +170,7 @@ test.each<[string, (status: number) => object]>([
   ['pino', (status) => ({ res: { statusCode: status }, responseTime: 20 })],
   ['a level', (status) => ({ status: 'info', http: { status_code: `${status}` }, elapsed_us: 20_000 })],
   ['an upstream', (status) => ({ upstream_status: 200, upstream_response_time: 1, status, request_time: '0.020' })],
+  ['steps of the request', (status) => ({ auth_status: 200, db: { duration_ms: 3 }, status, duration_ms: 20 })],
   ['Traefik', (status) => ({ OriginStatus: 200, DownstreamStatus: status, OriginDuration: 1, Duration: 20e6 })],
 ])('the status and the duration are found in a log with the fields of %s', async (_title, entry) => {
   const { headline } = JSON.parse((await say(['run', jsonLog(entry), '--json'])).out);
