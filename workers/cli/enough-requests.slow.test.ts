@@ -85,3 +85,23 @@ test('a report does not say that an expectation holds if the scenario misses it 
   await say(['report', file, '--expect', 'state==healthy', '--faults', 'crash', '--for', '1s', '--out', out]);
   expect(readFileSync(out, 'utf8')).toContain('is missed when the scenario runs as it is written');
 });
+
+test('a close call gets further seeds, although its first run has the needed requests', async () => {
+  const text = `parts:
+  users: { is: clients, rate: 100/s, calls: api }
+  api: { is: service, errors: 1.5% }
+until: 3500ms
+seed: 1`;
+  const file = temporaryFile('close.yaml', text);
+  const [alone, pooled] = [
+    await judge(file, 'reliability >= 99%', '--seed', '1'),
+    await judge(file, 'reliability >= 99%'),
+  ];
+  expect(alone.verdict.met && alone.verdict.sample.count >= alone.verdict.sample.needed).toBe(true);
+  expect([pooled.status, pooled.verdict.met]).toEqual([1, false]);
+});
+
+test('a fault that is planned to outlast the scenario leaves no gap', async () => {
+  const file = shop('count: 2', 'events: [{ at: 1s, crash: pay-1, for: 60s }]\nuntil: 4s');
+  expect(await judge(file, 'done > 0')).toMatchObject({ status: 0, verdict: { met: true } });
+});

@@ -5,6 +5,7 @@ import { parseExpectation, type JudgedExpectation } from '../../core/model/expec
 import { isSystem } from '../../core/model/members.ts';
 import { SECOND, writeDuration, type Nanoseconds } from '../../core/model/time.ts';
 import { endOfLoad } from '../../core/model/trace.ts';
+import { isRepair } from '../../core/model/work/account.ts';
 import { countJudged } from '../../core/model/work/measure.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { RECORDED_KEY, warningsOf, writtenWarning, type Warning } from '../../io/scenarios/warnings.ts';
@@ -74,7 +75,10 @@ function describeEarlyEnd(kernel: Kernel, end: End): string | null {
   const { setup, world } = kernel;
   const time = measuredAt(kernel, end);
   const ends = `The run ends at ${seconds(end.events === Infinity && !end.atQuiescence ? end.until : time)}`;
-  const next = setup.interventions[world.intervention];
+  // A fault that is planned to outlast the scenario has been checked.
+  const next = setup.interventions
+    .slice(world.intervention)
+    .find(({ at, do: action }) => at.time <= setup.scenario.horizon || !isRepair(action));
   if (next) {
     const action = [next.do.kind, 'node' in next.do && next.do.node]
       .filter((word) => typeof word === 'string')

@@ -108,3 +108,9 @@ export function withCount(judged: JudgedExpectation, run: SampledRun): JudgedExp
 }
 
 export const hasTooFew = ({ sample }: JudgedExpectation): boolean => !!sample && sample.count < sample.needed;
+
+/** Whether further requests could turn a verdict: it rests on too few, or is a close call. */
+export function isUncertain(judged: JudgedExpectation, run: SampledRun): boolean {
+  const { text, sample } = judged;
+  return hasTooFew(judged) || (!!sample && !allowsNone(text) && isClose(text, run.sample(text)!));
+}

@@ -9,7 +9,7 @@ import { measuredAt, nextEventBy, usualEnd, type End } from '../run-to-end.ts';
 import { kernelOf, type Runnable } from '../runs/run.ts';
 import { judgeOverSeeds } from './further-seeds.ts';
 import { listAbout, listRunGaps, listScenarioGaps, sentencesOf, withGaps, type Gap } from './gaps.ts';
-import { hasTooFew, sampleRun, withCount, type SampledRun } from './sample.ts';
+import { isUncertain, sampleRun, withCount, type SampledRun } from './sample.ts';
 
 export type Verdict = { readonly expectations: JudgedExpectation[]; readonly gaps: readonly string[] };
 
@@ -57,7 +57,7 @@ export function* findVerdict(kernel: Kernel, end: End, isSeedGiven: boolean): Pa
   const run = { ...sampleRun(kernel, time, judged), seed: kernel.setup.seed };
   const isSampled = isSimulated(kernel);
   const own = judged.map((each) => withGaps(isSampled ? withCount(each, run) : each, gaps));
-  const open = isSeedGiven ? [] : own.filter((each) => each.met && hasTooFew(each)).map(({ text }) => text);
+  const open = isSeedGiven ? [] : own.filter((each) => each.met && isUncertain(each, run)).map(({ text }) => text);
   // A limit of events has ended this run at a time, which is what the others have to share.
   const further = end.events === Infinity ? end : { ...end, until: Math.min(end.until, time) };
   const pooled = yield* judgeOverSeeds(open, run, (seed) => runSeed(kernel, further, seed));

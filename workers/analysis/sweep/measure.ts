@@ -23,7 +23,15 @@ import { isSteady } from './steady-state.ts';
 import { finish } from '../../core/util/finish.ts';
 import { judgeOverSeeds } from '../expectations/further-seeds.ts';
 import { listRunGaps, sentencesOf } from '../expectations/gaps.ts';
-import { allowsNone, hasTooFew, readOutcomes, sampleRun, withCount, type SampledRun } from '../expectations/sample.ts';
+import {
+  allowsNone,
+  hasTooFew,
+  isUncertain,
+  readOutcomes,
+  sampleRun,
+  withCount,
+  type SampledRun,
+} from '../expectations/sample.ts';
 import { isSimulated, listDiluted } from '../expectations/verdict.ts';
 
 /** The totals from the start of the run up to a time. */
@@ -129,7 +137,7 @@ function findGaps(kernel: Kernel, end: End, { isOfCapacity, isOfLimit }: SweepMe
   return gaps.length > 0 ? { gaps } : {};
 }
 
-/** `scarce`: the verdicts that rest on too few requests. */
+/** `scarce`: the verdicts that further requests could turn. */
 type MeasuredSeed = {
   readonly measurement: Measurement;
   readonly run: SampledRun;
@@ -182,7 +190,9 @@ function measureSeed(scenario: Scenario, registry: Registry, method: SweepMethod
   const run = sampleRun(kernel, time, judged, (text) =>
     parseExpectation(text)!.name in headline ? outcomes : readOutcomes(kernel, time, text),
   );
-  const scarce = isSimulated(kernel) ? judged.map((each) => withCount(each, run)).filter(hasTooFew) : [];
+  // Near a limit every value is a close call.
+  const isOpen = (each: JudgedExpectation) => (method.isOfLimit ? hasTooFew(each) : isUncertain(each, run));
+  const scarce = isSimulated(kernel) ? judged.map((each) => withCount(each, run)).filter(isOpen) : [];
   return { measurement, run, scarce };
 }
 
