@@ -45,6 +45,10 @@ test('where no fraction can be meant, a comma separates thousands', () => {
   expect(readBareNumber('1,500', true)).toBe(1500);
 });
 
+test('a number with a decimal comma and a unit is one item of a list', () => {
+  expect([splitNumbers('1,5s'), splitNumbers('1s,5s')]).toEqual([['1,5s'], ['1s', '5s']]);
+});
+
 test.each([
   ['5,1,1', [5, 1, 1]],
   ['５，１', [5, 1]],

@@ -127,6 +127,8 @@ export const hasAmbiguousComma = (text: string): boolean =>
  */
 export function splitNumbers(text: string, isWhole = false): readonly string[] {
   const plain = withPlainSigns(text).replaceAll('、', ';');
-  const items = plain.includes(';') ? plain.split(';') : mixesCommas(plain) && !isWhole ? [plain] : plain.split(',');
+  // In `1,5s` the unit is that of one number.
+  const isOneItem = !isWhole && (mixesCommas(plain) || /^\s*\d+,\d+\s*[^\d\s,.]+\s*$/.test(plain));
+  const items = plain.includes(';') ? plain.split(';') : isOneItem ? [plain] : plain.split(',');
   return items.map((item) => item.trim());
 }

@@ -19,11 +19,12 @@ function readOne(parameter: Parameter, text: string): Json {
  */
 export function readSetting(scenario: Scenario, name: string, text: string): Json {
   const parameter = findParameter(scenario, name);
-  if (scenario.source && parameter.type === 'duration' && (readBareNumber(text) ?? 0) > 0) {
-    throw new InputError('short.no-unit', { path: name, found: text });
-  }
   if (parameter.list && text.trim() === '') return [];
-  return parameter.list
-    ? splitList(parameter, text).map((item) => readOne(parameter, item))
-    : readOne(parameter, text.trim());
+  const items = parameter.list ? splitList(parameter, text) : [text.trim()];
+  const bare = items.find((item) => (readBareNumber(item) ?? 0) > 0);
+  if (scenario.source && parameter.type === 'duration' && bare !== undefined) {
+    throw new InputError('short.no-unit', { path: name, found: bare });
+  }
+  const values = items.map((item) => readOne(parameter, item));
+  return parameter.list ? values : values[0]!;
 }
