@@ -79,7 +79,9 @@ function expectedConditions(kernel: Kernel): string[] {
     ...Object.entries({ api: apis, db: databases, mail: ['mail'] }).flatMap(([part, nodes]) =>
       nodes.some(runs) ? [] : `${part} no-instance {}`,
     ),
-    ...(databases.some((id) => runs(id) && stateOf(id, 'replication')?.role === 'primary') ? [] : ['db no-primary {}']),
+    ...(databases.some((id) => runs(id) && stateOf(id, 'replication')?.role === 'primary')
+      ? []
+      : [`db no-primary ${JSON.stringify({ servers: databases })}`]),
     ...(apis.some(runs)
       ? dead.length > 0
         ? [`lb dead-server ${JSON.stringify({ servers: dead })}`]
@@ -167,6 +169,20 @@ until: 3s`,
   db: { is: database, connections: 5, work: 200ms }
 events: [{ at: 4s, cut: [users, api] }]
 until: 5s`,
+    'a database with fewer workers than connections': `parts:
+  users: { is: clients, rate: 60/s, calls: db }
+  db: { is: database, connections: 100, workers: 2, work: 100ms }
+until: 3s`,
+    'a synchronous shard that lacks one replica, and another without a primary': `parts:
+  users: { is: clients, rate: 10/s, writes: 100%, calls: db }
+  db: { is: database, shards: 2, count: 3, replication: synchronous, failover: 30s }
+events: [{ at: 1s, crash: db-1-3 }, { at: 2s, crash: db-2-1 }]
+until: 3s`,
+    'a breaker that opens': `parts:
+  users: { is: clients, rate: 10/s, calls: ads, timeout: 200ms, breaker: 1, breakerTime: 30s }
+  ads: { is: service, count: 2 }
+events: [{ at: 1s, pause: ads-1 }]
+until: 3s`,
     'a route that is cut': `nodes: [A, B, C]
 links: [[A, B], [B, C]]
 run: { link-state: {}, probe: { from: A, to: C } }

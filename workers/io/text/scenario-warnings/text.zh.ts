@@ -322,7 +322,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.spans-masked':
     'span 名称里的字符串、长数字和令牌已隐去（{count} 个），只在这些地方不同的 span 算作同一个接口。形似普通单词的机密无法识别，分享前请检查名称。',
   'warning.spans-unended': '有 {count} 条 trace 的首个 span 没有有效的结束时间，耗时按 0 计。',
-  'warning.spans-no-status': '有 {count} 行没有 HTTP 状态码，无从知道多少请求失败，因此不给出成功率。',
+  'warning.spans-no-status': '有 {count} 行没有 HTTP 状态码，无从知道多少请求失败，因此不给出可靠性。',
   'warning.spans-unit': '日志没有说明 {name} 的单位，这里按毫秒读取。可把字段改名为 duration_ms 或 duration_s 来指明。',
   'warning.spans-orphans': '父 span 不在文件里的 span 各自作为一条 trace 的起点（{count} 个）。',
   'warning.spans-skewed': '落在调用方 span 之外的 span 按时钟偏差做了平移（{count} 个）。',

@@ -28,7 +28,7 @@ export function write(self: Process, state: ServerState, client: NodeId, number:
 }
 
 /** How many replicas must have a write before its client is told that it is safe. */
-function needed({ config }: Process, { fallen, excused, received }: ServerState): number {
+export function needed({ config }: Pick<Process, 'config'>, { fallen, excused, received }: ServerState): number {
   if (fallen || config.mode === 'asynchronous') return 0;
   if (config.mode === 'semi-synchronous') return 1;
   const absent = excused.filter((server) => !received.some(({ node }) => node === server));

@@ -46,7 +46,6 @@ function findAtQueue(consumers: readonly Consumer[], ready: number, nodes: reado
   if (consumers.every((each) => waitingAt(each) > 0 || (ready > 0 && each.state.begun > 0))) {
     return [{ kind: busyConsumers, nodes: consumers.map(({ node }) => node), args: {} }];
   }
-  if (consumers.every((each) => waitingAt(each) > 0)) return [];
   return consumers
     .filter((each) => waitingAt(each) >= HELD_MIN)
     .map((each) => ({ kind: heldBack, nodes, args: { consumer: each.node }, peak: waitingAt(each) }));

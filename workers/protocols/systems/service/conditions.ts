@@ -40,7 +40,7 @@ const cutOff: ConditionKind = {
 const busyWorkers: ConditionKind = {
   name: 'all-busy',
   text: {
-    en: '{count:its|all} {count} {count:worker is|workers are} busy, and requests wait',
+    en: 'all {count} workers are busy, and requests wait',
     zh: '{count} 个工作线程都在忙，请求在排队',
   },
   label: { en: 'no free worker', zh: '没有空闲线程' },
@@ -51,7 +51,7 @@ const busyWorkers: ConditionKind = {
 const busyInstance: ConditionKind = {
   ...busyWorkers,
   text: {
-    en: '<n>{instance}</n> is fully busy, and requests wait there',
+    en: 'requests wait at <n>{instance}</n>, which is fully busy',
     zh: '<n>{instance}</n> 已满负荷，请求在那里排队',
   },
   label: { en: '<n>{instance}</n> fully busy', zh: '<n>{instance}</n> 满负荷' },
@@ -60,7 +60,7 @@ const busyInstance: ConditionKind = {
 const busyConnections: ConditionKind = {
   ...busyWorkers,
   text: {
-    en: '{count:its|all} {count} {count:connection is|connections are} busy, and queries wait',
+    en: 'all {count} connections are busy, and queries wait',
     zh: '{count} 个连接都被占用，查询在排队',
   },
   label: { en: 'no free connection', zh: '没有空闲连接' },
@@ -94,15 +94,15 @@ function listServing(worldView: WorldView, nodes: readonly NodeId[]): Serving[] 
 
 const isInstance = (serving: Serving): serving is Serving<InstanceState> => serving.state.role !== 'balancer';
 
-function findBusy({ nodes }: Part, instances: readonly Serving<InstanceState>[]): Condition[] {
+function findBusy({ nodes, config }: Part, instances: readonly Serving<InstanceState>[]): Condition[] {
   const busy = instances.filter(({ state }) => state.waiting.size > 0 && state.busy.size >= state.workers);
   if (busy.length === 0) return [];
-  if (busy.length < instances.length) {
-    const kind = { ...busyInstance, settings: busy[0]!.state.role === 'database' ? ['connections'] : ['workers'] };
-    return busy.map(({ node }) => ({ kind, nodes: [node], args: { instance: node } }));
-  }
+  // A database's workers are its connections, unless it is given fewer workers than connections.
+  const ofAll = busy[0]!.state.role === 'database' && config.maxConnections === 0 ? busyConnections : busyWorkers;
   const count = busy.reduce((sum, { state }) => sum + state.workers, 0);
-  return [{ kind: busy[0]!.state.role === 'database' ? busyConnections : busyWorkers, nodes, args: { count } }];
+  if (busy.length === instances.length && count > 1) return [{ kind: ofAll, nodes, args: { count } }];
+  const kind = { ...busyInstance, settings: ofAll.settings };
+  return busy.map(({ node }) => ({ kind, nodes: [node], args: { instance: node } }));
 }
 
 function findAtCaller({ nodes, config }: Part, instances: readonly Serving<InstanceState>[], worldView: WorldView) {
@@ -117,11 +117,14 @@ function findAtCaller({ nodes, config }: Part, instances: readonly Serving<Insta
   return [...listFor(fullPool, pooled), ...listFor(openBreaker, broken)];
 }
 
-/** The pairs of a caller and an instance to which its next call may go. A store's client chooses by itself. */
+/** The pairs of a caller and an instance to which its next call may go. A store's client chooses by itself, and an open breaker sends nothing. */
 function listWays(callers: readonly Serving<InstanceState>[], worldView: WorldView) {
   return callers.flatMap(({ node: from, state }) =>
-    configOf(service, worldView, from)!.calls.flatMap(({ route, nodes, part, shards = 1 }, at) => {
-      const { usable, preferred, connected, primaries } = state.peers[at]!;
+    configOf(service, worldView, from)!.calls.flatMap((call, at) => {
+      const { route, nodes, part, shards = 1, peer = at } = call;
+      const { usable, preferred, connected } = state.peers[at]!;
+      const { openUntil, primaries } = state.peers[peer]!;
+      if (openUntil !== null) return [];
       const size = nodes.length / shards;
       const leading = Array.from({ length: shards }, (_item, shard) => nodes[shard * size + (primaries[shard] ?? 0)]!);
       const ofRoute = {
