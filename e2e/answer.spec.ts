@@ -25,6 +25,7 @@ import {
   visit,
   WORK,
 } from './support/person.ts';
+import { openDesign } from './support/design.ts';
 import { openShortened } from './support/shortened.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
@@ -319,7 +320,7 @@ test('a weight under round-robin is named, and said to be ignored', async ({ pag
   await openScenario(page, 'balance-turns', '1 s');
   await node(page, 'S3').press('Enter');
   await button(page, /^More: weight/i).click();
-  await expect(keySteps(page)).toContainText('S3’s weight is now 2. This setting is ignored here.', WORK);
+  await expect(keySteps(page)).toContainText('S3’s weight is now 2.', WORK);
   await expect(answerCard(page)).toContainText('It takes effect with “Smooth weighted round-robin (nginx)”.', WORK);
 });
 
@@ -351,4 +352,25 @@ test('under the answer to a later action, the repair of an earlier fault names i
   await node(page, 'S3').press('Enter');
   await button(page, /^More: weight/i).click();
   await expect(inCard(page, 'Restart S2')).toBeVisible(WORK);
+});
+
+test('the crash of a zone lists what each part does alone, and offers a failed request to follow', async ({ page }) => {
+  await openDesign(
+    page,
+    `parts:
+  users: { is: clients, rate: 10/s, calls: lb }
+  lb: { is: balancer, calls: orders }
+  orders: { is: service, count: 2, region: [a, b], publishes: mq/o }
+  mq: { is: rabbitmq, brokers: 3, region: [a, b], default_queue_type: quorum }
+  mailer: { is: service, count: 2, region: [a, b], consumes: mq/o }
+suggestion: { at: 3s, do: { crash: a } }
+until: 10s`,
+  );
+  await answerCard(page).locator('.suggestion').click();
+  await expect(sentence(page)).toContainText('mq: 1 of 3 brokers is up, and 2 are needed', WORK);
+  const rows = page.getByRole('table', { name: 'Each part alone' }).getByRole('row');
+  await expect(rows).toHaveText([/^mq1 of 3 brokers.*\d+ messages$/, /^orders.*\d+ requests$/, 'mailer0'], WORK);
+  await isAccessible(page, '.answercard');
+  await inCard(page, 'Follow a failed request').click();
+  await expect(sentence(page)).toContainText('Failed after', WORK);
 });

@@ -195,7 +195,7 @@ test('a part is crashed and restarted, and an arrow cut and restored, in the dia
   await part(page, 'api').click();
   await button(page, 'Crash all').click();
   await expect(part(page, 'api')).toContainText('2 crashed', WORK);
-  await expect(answerCard(page)).toContainText(/Crash apiUndo.*instead of 0%/, WORK);
+  await expect(answerCard(page)).toContainText(/Crash apiUndo.*\d+ of \d+ requests fail/, WORK);
   await expect(page.locator('.caption')).toContainText(/crashed .?api-1.?, .?api-2.?: what they held/);
   await expect(button(page, 'Restart the nodes')).toBeVisible(WORK);
   await expect(undoButton(page)).toHaveAccessibleName(/Crash api$/);

@@ -135,7 +135,7 @@ test('the answer about two runs is computed before the question, and shown only 
   const answer = page.locator('.answercard[aria-busy="false"] p.answer');
   await expect(answer).toHaveCount(0);
   // A worker that had yet to compute the answer would need this code.
-  await page.context().route(/worker-explained-answer-/, () => {});
+  await page.context().route(/worker-two-tapes-/, () => {});
   await answerCard(page).locator('.suggestion').click();
   await expect(answer).toBeVisible(WORK);
 });

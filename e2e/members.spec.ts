@@ -69,7 +69,7 @@ test('a fourth server relieves an overloaded balancer, and one undo takes it bac
   await press(page, 'Add a server');
   await expect(node(page, 'S4')).toBeInViewport();
   await expect(answerCard(page)).toContainText('4 of 4 servers in rotation');
-  await expect(answerCard(page)).toContainText('A smaller share of requests');
+  await expect(answerCard(page)).toContainText(/ of [\d,]+ requests .*, instead of /);
   await undoButton(page).click();
   await expect(node(page, 'S4')).toHaveCount(0);
 });

@@ -25,6 +25,8 @@ async function set(page: Page, name: string, value: string): Promise<void> {
   await field.press('Enter');
 }
 
+const FEWER_FAIL = /requests fail, instead of \d+/;
+
 test('a weak spot stays through a useless edit and a useful one, and both designs stand side by side', async ({
   page,
 }) => {
@@ -36,16 +38,16 @@ test('a weak spot stays through a useless edit and a useful one, and both design
   await button(page, /^api\b.*Service/i).click();
   await set(page, 'Workers per instance', '5');
   await expect(label(page)).toHaveText('api: Workers per instance 4 → 5', WORK);
-  await expect(sentences(page)).toHaveText(/fail, and as many without the change/, WORK);
+  await expect(sentences(page)).toHaveText(/fail, as without the change/, WORK);
 
   await set(page, 'Instances', '3');
   await expect(label(page)).toHaveText('api: Instances 1 → 3', WORK);
-  await expect(sentences(page)).toContainText('A smaller share of requests fail', WORK);
+  await expect(sentences(page)).toContainText(FEWER_FAIL, WORK);
 
   await pause(page);
   await button(page, 'See both side by side').click();
   await expect(nodeIn(page, 'B', 'api-3')).toBeVisible(WORK);
-  await expect(sentences(page)).toContainText('A smaller share', WORK);
+  await expect(sentences(page)).toContainText(FEWER_FAIL, WORK);
   await goTo(page, '2 s');
   await nodeIn(page, 'B', 'api-2').press('k');
   await expect(label(page)).toHaveText(/Crash .?api-2/, WORK);
@@ -57,7 +59,7 @@ test('a weak spot stays through a useless edit and a useful one, and both design
 
   await page.keyboard.press('ControlOrMeta+z');
   await page.keyboard.press('ControlOrMeta+z');
-  await expect(sentences(page)).toContainText(['A smaller share'], WORK);
+  await expect(sentences(page)).toContainText([FEWER_FAIL], WORK);
   await reload(page);
   await button(page, 'See one run').click();
   await expect(label(page)).toHaveText('api: Instances 1 → 3', WORK);

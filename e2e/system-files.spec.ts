@@ -44,5 +44,5 @@ test('the button of a suggested fault with `for` also ends the fault', async ({ 
   writeFileSync(file, systemWith({ is: 'service' }, 'calls', { suggestion, until: '8s' }));
   await offerFile(page, file);
   await button(page, /Crash store · Restart store after 2/).click();
-  await expect(page.locator('.answercard')).toContainText(/The outage lasts/, WORK);
+  await expect(page.getByRole('row', { name: /^Outage/ })).toContainText(/0\sms→[\d.]+\ss/, WORK);
 });

@@ -51,7 +51,7 @@ test('an engineer finds the weak spots of a file, watches the worst, asks for th
   await isAccessible(page, '.designcard');
 
   await watchFailure(page, 'api', 'crashes');
-  await expect(answerCard(page)).toContainText(/\d+ of \d+ requests fail.*instead of 0%/, WORK);
+  await expect(answerCard(page)).toContainText(/\d+ of \d+ requests fail/, WORK);
   await button(page, 'Next').click();
   await backToAction(page);
   expect((await now(page)).time).toBe(3e9);

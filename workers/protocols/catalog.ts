@@ -82,9 +82,7 @@ async function loadKeySteps(loaders: readonly FamilyLoader[], needs: Needs): Pro
   return {
     sentences: Object.assign({}, ...loaded.map((each) => each?.sentences)),
     tracers: Object.assign({}, ...loaded.map((each) => each?.tracers)),
-    timers: Object.assign({}, ...loaded.map((each) => each?.timers)),
     labels: Object.assign({}, ...loaded.map((each) => each?.labels)),
-    findOldNews: loaded.flatMap((each) => each?.findOldNews ?? []),
     named: Object.assign({}, ...loaded.map((each) => each?.named)),
   };
 }

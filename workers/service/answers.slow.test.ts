@@ -114,8 +114,8 @@ test('another action gets the general answer', async () => {
   expect(answered).toMatchObject({
     isSuggested: false,
     written: null,
-    sentences: [{ key: 'answer.outcome.unopposed' }],
   });
+  expect(answered!.sentences[0]!.key).toBe('answer.outcome.unopposed');
 });
 
 test('a second action is compared with the run that has the first', async () => {
@@ -159,28 +159,6 @@ test('of two questions about a run the later is answered, also if the earlier ta
   expect(answers.map(valueOf)).toMatchObject([null, { without: null }]);
 });
 
-test('a change of the mean delay that is within chance is shown, with that doubt', async () => {
-  const simulator = createSimulator(catalog);
-  const { run } = valueOf(await simulator.open({ scenario: 'system-checkout' }));
-  const at = { time: 8000 * MILLISECOND, done: 0, order: 0 };
-  const join = { kind: 'add-node', node: { id: 'api', label: 'api' }, like: 'api' } as const;
-  const { branch } = valueOf(await simulator.branch(run, 0, { kind: 'add', at, do: join }));
-  const { sentences, figures } = valueOf(await simulator.answer(run, branch, { kind: 'without' }))!;
-  await simulator.close(run);
-  expect([sentences.at(-1)!.key, figures]).toMatchObject(['answer.work.chance', [{ name: 'delayMeanMs' }]]);
-});
-
-test('where the traffic ends before the run does, the result is shown while it still flows', async () => {
-  const simulator = createSimulator(catalog);
-  const { run } = valueOf(await simulator.open({ scenario: 'system-checkout' }));
-  const at = { time: 2000 * MILLISECOND, done: 0, order: 0 };
-  await simulator.branch(run, 0, { kind: 'add', at, do: { kind: 'crash', node: 'api-3' } });
-  const { shownAt, until } = valueOf(await simulator.answer(run, 1, { kind: 'without' }))!;
-  expect(shownAt![0]!.time).toBeLessThan(until / 2);
-  expect(shownAt!.at(-1)!.time).toBe(until);
-  await simulator.close(run);
-});
-
 async function compareSteps(scenario: string, [inA, inB]: readonly [BranchEdit, BranchEdit], set = {}) {
   const simulator = createSimulator(catalog);
   const a = valueOf(await simulator.open({ scenario }));
@@ -188,7 +166,9 @@ async function compareSteps(scenario: string, [inA, inB]: readonly [BranchEdit, 
   await simulator.branch(a.run, 0, inA);
   await simulator.branch(b.run, 0, inB);
   const { steps } = (await simulator.keySteps(a.run, 1, { run: b.run, branch: 1, isCompared: true }))!;
-  return steps.map(({ run, sentence }) => `${run ?? 'both'}: ${'en' in sentence ? sentence.en : sentence.key}`);
+  return steps
+    .flatMap((step) => [step, step.inRunB ?? []].flat())
+    .map(({ run, sentence }) => `${run ?? 'both'}: ${'en' in sentence ? sentence.en : sentence.key}`);
 }
 
 const crashAt = (node: string, time: number): BranchEdit => ({

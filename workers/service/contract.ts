@@ -14,7 +14,7 @@ import type { OperationHistory } from '../core/contract/operations.ts';
 import type { CaptureForm, PacketDetail, PacketList } from '../core/contract/packets.ts';
 import type { Progress, Task } from '../core/contract/progress.ts';
 import type { RecordingExtras, Recording } from '../core/contract/recording.ts';
-import type { BranchAnswer, Compared } from '../core/contract/answer.ts';
+import type { BranchAnswer, Compared, PartAlone } from '../core/contract/answer.ts';
 import type { Plan, RunBeside, RunBranch, SharedActions } from '../core/contract/actions.ts';
 import type { Action, Intervention } from '../core/model/intervention.ts';
 import type { BranchEdit, BranchId } from '../core/contract/branch.ts';
@@ -165,6 +165,15 @@ export interface Simulator {
    * @returns null if there is nothing to compare with, or a newer request for the same run cancelled this one
    */
   answer(run: RunId, branch: BranchId, compared: Compared): Promise<Result<BranchAnswer | null>>;
+  /**
+   * What each part's share of an answered action does alone, the worst first. Empty unless it hits several parts.
+   * @returns null if the answer compares two runs, or a newer request for the same run cancelled this one
+   */
+  partsAlone(
+    run: RunId,
+    branch: BranchId,
+    answer: Pick<BranchAnswer, 'without' | 'until'>,
+  ): Promise<readonly PartAlone[] | null>;
   /**
    * The key steps of a branch: from its last action on, or else from the time at which the scenario opens.
    * @param beside run B of a pair, whose run A is `run`

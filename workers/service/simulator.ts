@@ -46,6 +46,11 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
       return (await import('./methods/answers.ts')).answerBranch(service, { run, branch }, compared, isLatest);
     },
 
+    async partsAlone(run, branch, answer) {
+      const isLatest = jobs.reserve(`${run}/alone`);
+      return (await import('./methods/answers.ts')).answerPartsAlone(service, { run, branch }, answer, isLatest);
+    },
+
     async keySteps(run, branch, beside, isReopened = false) {
       const isLatest = jobs.reserve(`${run}/key-steps`);
       const { listKeySteps } = await import('./methods/key-steps.ts');

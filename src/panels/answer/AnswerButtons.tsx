@@ -127,6 +127,16 @@ function NeededSettingButton({ session, answer }: Pick<Props, 'session' | 'answe
   );
 }
 
+const EXAMPLES = { failed: 'failed', overdue: 'overdue', late: 'harmed' } as const;
+
+/** Follows a unit with the outcome that has become more frequent. It need not be one that the action has harmed. */
+function FollowWorse({ session, answer: { worse, from, until } }: Pick<Props, 'session' | 'answer'>): ReactNode {
+  const canFollow = useStore(session.store, ({ requestOffers }) => requestOffers?.canFollow);
+  if (!worse || !canFollow) return null;
+  const query = { example: EXAMPLES[worse.outcome], from, to: until };
+  return <FollowButton session={session} query={query} unit={worse.unit} />;
+}
+
 export function AnswerButtons(props: Props): ReactNode {
   const { session, answer } = props;
   const isUnmeasured = useStore(session.store, needsRouting);
@@ -135,9 +145,7 @@ export function AnswerButtons(props: Props): ReactNode {
     <div className="answerbuttons">
       <NeededSettingButton session={session} answer={answer} />
       <BesideButton {...props} />
-      {answer.example && !pair ? (
-        <FollowButton session={session} query={{ unit: answer.example, hasActed: false }} />
-      ) : null}
+      {pair ? null : <FollowWorse session={session} answer={answer} />}
       {isUnmeasured && !pair ? <MeasureButton session={session} /> : <RepairButton session={session} />}
     </div>
   );

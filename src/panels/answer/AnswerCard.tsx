@@ -1,6 +1,6 @@
 import { use, useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { BranchAnswer, Followed } from '../../../workers/service/contract.ts';
+import type { Followed } from '../../../workers/service/contract.ts';
 import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
@@ -21,9 +21,9 @@ import { AnswerFigures } from './AnswerFigures.tsx';
 import { AnswerText } from './AnswerText.tsx';
 import { Change, DroppedFaults } from './Change.tsx';
 import { Hint } from './Hint.tsx';
+import { PartsAlone } from './PartsAlone.tsx';
 import { SuggestionButton } from './SuggestionButton.tsx';
 import { useActionAnswer, useAnswerInStrip, useBranchAnswer, valueOf, type Asked } from './useBranchAnswer.ts';
-import { keyStepText } from '../key-steps/key-step-text.ts';
 import './answer.css';
 
 type Props = {
@@ -113,7 +113,9 @@ function Story({ session: focused, followed, runs, asked, compareSettings }: Sto
         footer={followed && <FollowFooter session={focused} followed={followed} />}
       >
         {followed ? <Fate session={focused} followed={followed} /> : <Paragraph session={focused} answer={undefined} />}
-        {followed?.sentBy && beside ? <FateBeside session={beside.session} followed={followed} /> : null}
+        {followed?.sentBy && beside ? (
+          <FateBeside session={focused} followed={followed} beside={beside.session} />
+        ) : null}
       </KeyStepList>
     );
   }
@@ -125,6 +127,7 @@ function Story({ session: focused, followed, runs, asked, compareSettings }: Sto
   const footer = value && (
     <>
       <AnswerFigures runs={isOfPair ? runs : []} answer={value} />
+      {value.written || isOfPair ? null : <PartsAlone session={session} answer={value} />}
       <AnswerButtons session={session} answer={value} compareSettings={compareSettings} />
       {offersSuggestion ? <SuggestionButton runs={runs} suggestion={suggestion} /> : null}
     </>
@@ -201,22 +204,16 @@ function Paragraph({ session, answer }: Pick<Asked, 'session' | 'answer'>): Reac
 
 function Sentence({ answer }: Pick<Asked, 'answer'>): ReactNode {
   const text = useText();
-  const language = useLanguage();
-  const names = use(NamesContext);
   if (!answer) return text('answer.working');
   if (!answer.ok) return text(runtimeKey(answer.problem.key), answer.problem.args);
-  const sentencesOf = (reasons: BranchAnswer['cause'] = []) =>
-    keepUnits(reasons.map((reason) => keyStepText(reason, names) + (language === 'en' ? ' ' : '')).join(''));
   if (!answer.value) return null;
   const { from, shownAt } = answer.value;
   // Without its label, the end of the run would be taken for the moment on the stage.
-  const isAboutLater = shownAt?.at(-1)?.time !== from;
+  const isAboutLater = shownAt.time !== from;
   return (
     <>
       {isAboutLater ? <span className="hint">{text('answer.final')}</span> : null}
-      {sentencesOf(answer.value.cause)}
       <AnswerText answer={answer.value} />
-      {sentencesOf(answer.value.afterword)}
     </>
   );
 }

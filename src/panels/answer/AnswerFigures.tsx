@@ -10,6 +10,7 @@ import { formatMoment } from '../../base/i18n/format.ts';
 import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { translateOr, useLanguage, useText } from '../../base/i18n/text.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
+import { classes } from '../../stage/scene/classes.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 
 /** `runs`: the two runs that are compared; none for one run without and with an action. */
@@ -17,7 +18,7 @@ type Props = { readonly answer: RunDifference; readonly runs: readonly RunOnPage
 
 /** A metric's label, without the unit at its end if the formatted value already has a unit. */
 function metricName(name: string): string {
-  const label = translateOr(`answer.figure.${name}`, translateOr(`metric.${name}`, name));
+  const label = translateOr(`metric.${name}`, name);
   return /\d$/.test(formatFigure(name, 1)) ? label : label.replace(/\s*[(（][^()（）]{1,8}[)）]$/u, '');
 }
 
@@ -27,13 +28,13 @@ export function AnswerFigures({ answer, runs }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   // A run that has not come to rest may still change after the comparison, as when a long timer expires.
-  const mayGoOn = stoppedAt !== null || (!written && shownAt?.at(-1)?.time === until);
+  const mayGoOn = stoppedAt !== null || (!written && shownAt.time === until);
   const period = mayGoOn
     ? text('answer.until', { from: formatMoment(from), time: formatMoment(stoppedAt ?? until) })
     : null;
   if (figures.length === 0) return period && <p className="hint">{period}</p>;
   // A run that comes to rest never reaches the end of the comparison.
-  const endsEarly = (shownAt?.at(-1)?.time ?? until) < until;
+  const endsEarly = shownAt.time < until;
   const edges = { from: formatMoment(from), until: formatMoment(until) };
   const sinceAction = text(endsEarly ? 'answer.since' : 'answer.period', edges);
   const sinceStart = text(endsEarly ? 'answer.whole-run' : 'answer.up-to', { time: edges.until });
@@ -43,10 +44,10 @@ export function AnswerFigures({ answer, runs }: Props): ReactNode {
   const periods = figures.map((_figure, at) => (countsFromAction(at) ? sinceAction : sinceStart));
   const [a, b] = runs.map(({ session, letter }) => <RunLabel key={letter} session={session} />);
   return (
-    <table className="answerfigures">
+    <table className={classes('answerfigures', { counts: !written })}>
       <thead>
         <tr>
-          <th scope="col">{keepUnits([answer.group, periods[0]].filter(Boolean).join(text('stage.separator')))}</th>
+          <th scope="col">{keepUnits(periods[0]!)}</th>
           <th scope="col">{a ?? text('answer.without')}</th>
           <th scope="col">{b ?? text('answer.with')}</th>
         </tr>

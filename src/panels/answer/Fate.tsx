@@ -7,6 +7,7 @@ import { hasText, useLanguage, useText } from '../../base/i18n/text.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { plainRequest } from '../../run/interventions/sentences.ts';
+import { findBranch } from '../../run/state/branches.ts';
 import { longNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { keyStepText } from '../key-steps/key-step-text.ts';
@@ -68,10 +69,20 @@ export function Fate({ session, followed: { verdict, reasons } }: Props): ReactN
   );
 }
 
-/** The fate of the same request in the run beside. */
-export function FateBeside({ session, followed: { unit } }: Props): ReactNode {
-  const beside = useFollowed(session);
-  return beside?.unit.since === unit.since ? <Fate session={session} followed={beside} /> : null;
+/** How many requests a run has got before this one at the same instant. Their units all begin at one time. */
+function countEarlier({ store }: Session, { sentBy }: Followed): number {
+  const { branches, branch } = store.getState();
+  const all = findBranch(branches, branch)?.interventions ?? [];
+  const together = all.filter((each) => each.do.kind === 'request' && each.at.time === sentBy?.at.time);
+  return together.findIndex(({ id }) => id === sentBy?.id);
+}
+
+/** The fate of the same request in the run `beside`. */
+export function FateBeside({ session, followed, beside }: Props & { readonly beside: Session }): ReactNode {
+  const other = useFollowed(beside);
+  const isSame =
+    other?.unit.since === followed.unit.since && countEarlier(beside, other) === countEarlier(session, followed);
+  return isSame ? <Fate session={beside} followed={other} /> : null;
 }
 
 /** A button for the next move (a repair, or a typical request after the slowest), and the delay's breakdown. */

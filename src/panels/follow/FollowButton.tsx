@@ -1,15 +1,21 @@
 import { use, type ReactNode } from 'react';
 import type { FollowQuery } from '../../../workers/service/contract.ts';
-import { useText } from '../../base/i18n/text.ts';
+import { hasText, useText } from '../../base/i18n/text.ts';
 import { startFollowing } from '../../run/actions/requests.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import type { Session } from '../../run/state/types.ts';
 
-type Props = { readonly session: Session; readonly query: FollowQuery };
+/** `unit`: what is followed, such as `requests`, which the label may name. */
+type Props = {
+  readonly session: Session;
+  readonly query: Extract<FollowQuery, { example: unknown }>;
+  readonly unit?: string;
+};
 
-export function FollowButton({ session, query }: Props): ReactNode {
+export function FollowButton({ session, query, unit }: Props): ReactNode {
   const text = useText();
   const { pair } = use(CompareContext);
+  const named = `follow.${query.example}.${unit}`;
   return (
     <button
       type="button"
@@ -21,7 +27,7 @@ export function FollowButton({ session, query }: Props): ReactNode {
         void startFollowing(session, query);
       }}
     >
-      {text(`follow.${'example' in query ? query.example : 'harmed'}`)}
+      {text(hasText(named) ? named : `follow.${query.example}`)}
     </button>
   );
 }

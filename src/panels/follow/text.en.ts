@@ -15,6 +15,7 @@ export const texts = {
   'follow.slowest': 'Follow the slowest',
   'follow.typical': 'Follow a typical one',
   'follow.failed': 'Follow one that failed',
+  'follow.failed.requests': 'Follow a failed request',
   'follow.overdue': 'Follow a waiting one',
   'follow.lost': 'Follow a lost write',
   'follow.none': 'No request or message of the workload was found for this.',

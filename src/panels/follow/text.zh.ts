@@ -14,6 +14,7 @@ export const texts = {
   'follow.slowest': '跟踪最慢的一个',
   'follow.typical': '跟踪典型的一个',
   'follow.failed': '跟踪失败的一个',
+  'follow.failed.requests': '跟踪一个失败的请求',
   'follow.overdue': '跟踪仍在等待的一个',
   'follow.lost': '跟踪丢失的写入',
   'follow.none': '没有找到与它对应的业务请求或消息。',

@@ -33,7 +33,11 @@ type Props = {
 
 export function KeyStepList({ session, isAlone, actedAt, answers, followed, children, footer }: Props): ReactNode {
   const text = useText();
-  const { steps = [], controls } = useKeySteps(actedAt, answers, followed, isAlone ? session : undefined) ?? {};
+  const {
+    steps = [],
+    followsAction,
+    controls,
+  } = useKeySteps(actedAt, answers, followed, isAlone ? session : undefined) ?? {};
   const current = useStore(session.store, ({ keyStep = -1 }) => keyStep);
   const stepped = useStore(session.store, ({ hasKeyStepped = false }) => hasKeyStepped);
   const driving = useStore(session.store, (now) => now.showsKeyStep === true || now.isPassing === true);
@@ -53,7 +57,12 @@ export function KeyStepList({ session, isAlone, actedAt, answers, followed, chil
       aria-label={hasSteps ? text('key-steps.title') : undefined}
     >
       {controls && hasSteps ? (
-        <Stepper controls={controls} isFirst={current < 0} isLast={current >= steps.length - (hasAnswer ? 0 : 1)} />
+        <Stepper
+          title={text(followsAction ? 'key-steps.following' : 'key-steps.title')}
+          controls={controls}
+          isFirst={current < 0}
+          isLast={current >= steps.length - (hasAnswer ? 0 : 1)}
+        />
       ) : null}
       <div ref={list} className="keylist">
         <ol>
@@ -96,16 +105,21 @@ export function KeyStepList({ session, isAlone, actedAt, answers, followed, chil
   );
 }
 
-type StepperProps = { readonly controls: KeyStepControls; readonly isFirst: boolean; readonly isLast: boolean };
+type StepperProps = {
+  readonly title: string;
+  readonly controls: KeyStepControls;
+  readonly isFirst: boolean;
+  readonly isLast: boolean;
+};
 
 /** The buttons are never `disabled`, which would take the focus from them. */
-function Stepper({ controls, isFirst, isLast }: StepperProps): ReactNode {
+function Stepper({ title, controls, isFirst, isLast }: StepperProps): ReactNode {
   const text = useText();
   const row = useRef<HTMLDivElement>(null);
   const showDetails = (): void => row.current?.closest('.answercard')?.scrollIntoView();
   return (
     <div ref={row} className="keystepper">
-      <b>{text('key-steps.title')}</b>
+      <b>{title}</b>
       <button type="button" className="btn details" onClick={showDetails}>
         {text('key-steps.details')}
         <Icon name="down" />

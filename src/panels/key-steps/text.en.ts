@@ -1,6 +1,7 @@
 /** The list of key steps. Their own sentences come from the worker. */
 export const texts = {
   'key-steps.title': 'Key steps',
+  'key-steps.following': 'What happens next',
   'key-steps.next': 'Next',
   'key-steps.back': 'Back',
   'key-steps.details': 'Details',

@@ -1,5 +1,6 @@
 export const texts = {
   'key-steps.title': '关键步骤',
+  'key-steps.following': '随后发生的事',
   'key-steps.next': '下一步',
   'key-steps.back': '上一步',
   'key-steps.details': '详情',

@@ -5,7 +5,7 @@ import type { Drawing } from '../../../workers/core/model/placement.ts';
 import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
-import { listIn, type Json } from '../../../workers/core/util/json.ts';
+import { isObject, listIn, type Json } from '../../../workers/core/util/json.ts';
 import type { LinkDirection } from '../../../workers/core/model/topology.ts';
 import type { Mark } from '../../../workers/service/contract.ts';
 import { formatBandwidth, formatBytes, formatDuration, formatNumber, formatPercent } from '../../base/i18n/format.ts';
@@ -175,7 +175,12 @@ export type Actor = 'you' | 'scenario' | 'lesson' | 'recording';
 export function actionSentence(action: Intervention, actor: Actor): Sentence {
   const key: TextKey =
     action.kind === 'configure' ? runtimeKey(`caption.did.${settingKind(action)}`) : `caption.did.${kindOf(action)}`;
-  return { key, args: { ...actionArgs(action), who: translate(`caption.who.${actor}`) } };
+  const args = { ...actionArgs(action), who: translate(`caption.who.${actor}`) };
+  if (action.kind !== 'request' || !isObject(action.request)) return { key, args };
+  // A request for another node may have a verb of its own.
+  const { kind, to } = action.request;
+  const verbKey = `${key}.${plainRequest(kind)}`;
+  return typeof to === 'string' && hasText(verbKey) ? { key: verbKey, args: { ...args, to } } : { key, args };
 }
 
 /** A clock's error as text: `offset = 200 ms, drift = 500 ppm`. The text is the same in both languages. */

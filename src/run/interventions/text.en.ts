@@ -51,6 +51,7 @@ export const texts = {
   'caption.did.add-link': '<h>{who}</h> joined <n>{a}</n> and <n>{b}</n> by a new link.',
   'caption.did.remove-link': '<h>{who}</h> removed {link}.',
   'caption.did.request': '<h>{who}</h> sent a request to {process} on <n>{node}</n>: {request}.',
+  'caption.did.request.ping': '<h>{who}</h> sent a request: <n>{node}</n> pings <n>{to}</n>.',
   'caption.did.set': '<h>{who}</h> set the {setting} to <b>{value}</b>.',
   'caption.did.set-of': '<h>{who}</h> set the {setting} of <n>{node}</n> to <b>{value}</b>.',
   'caption.did.configure': '<h>{who}</h> set {set} for {target}.',

@@ -46,6 +46,7 @@ export const texts = {
   'caption.did.add-link': '<h>{who}</h>用一条新链路连接了 <n>{a}</n> 和 <n>{b}</n>。',
   'caption.did.remove-link': '<h>{who}</h>移除了 {link}。',
   'caption.did.request': '<h>{who}</h>向 <n>{node}</n> 上的 {process} 发出请求：{request}。',
+  'caption.did.request.ping': '<h>{who}</h>让 <n>{node}</n> ping <n>{to}</n>。',
   'caption.did.set': '<h>{who}</h>把{setting}设为 <b>{value}</b>。',
   'caption.did.set-of': '<h>{who}</h>把 <n>{node}</n> 的{setting}设为 <b>{value}</b>。',
   'caption.did.configure': '<h>{who}</h>给 {target} 设定了 {set}。',

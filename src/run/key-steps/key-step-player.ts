@@ -74,7 +74,8 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
     this.#actedAt = actedAt;
     this.#stops = listStops(this.#runs, found, actedAt !== null);
     if (this.#move && !this.#stops[this.#move.to]) this.#move = null;
-    for (const { store } of this.#runs) store.setState({ keySteps: { steps: found.steps, controls: this } });
+    const { steps, followsAction = false } = found;
+    for (const { store } of this.#runs) store.setState({ keySteps: { steps, followsAction, controls: this } });
     // The answer may come after the user has gone to it, and then has another place.
     const end = this.#stops.at(-1);
     if (wasAtAnswer && end?.step === null && !standsAt(end) && !this.#state.playing) this.goTo(found.steps.length);

@@ -103,7 +103,7 @@ async function stepToResult(session: OpenSession, stepper: KeyStepPlayer): Promi
     await settle(session);
   }
   expect(session.store.getState().keyStep).toBe(found.steps.length);
-  expect(shownAt).toContainEqual(session.player.playhead);
+  expect(shownAt).toEqual(session.player.playhead);
   const pairs = sentences.flatMap((sentence) => readStated(sentence, session));
   for (const [stated, state] of pairs) expect(state).toEqual(stated);
   return pairs.length;

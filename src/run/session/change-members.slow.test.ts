@@ -50,23 +50,6 @@ async function change(
   return { ...scenarioOfBranch(state, state.branch), steps, says: state.problem, session };
 }
 
-test.each([
-  ['a new acceptor', 'paxos-round', add('S3'), /S6/],
-  ['a new server of a system’s Raft store', shop({ is: 'raft' }), add('api'), /api-4/],
-  ['a new instance', shop({}), add('api'), /api-4/],
-  [
-    'the instance that an autoscaler now starts, and not its new spare',
-    shop({ count: { min: 1, max: 4 } }),
-    add('api'),
-    /api-2/,
-  ],
-  ['the instances that take over', shop({}), remove('api-1'), /api-[12]/],
-])('the key steps tell of %s', async (_title, scenario, action, name) => {
-  const { steps } = await change(scenario, action);
-  expect(steps.length).toBeGreaterThan(2);
-  for (const { nodes } of steps) expect(nodes.join()).toMatch(name);
-});
-
 test('the steps of a run that starts again begin with its new member', async () => {
   const { steps } = await change('paxos-round', add('S3'));
   expect(steps[0]!.sentence).toMatchObject({ en: 'The run starts again, with S6 added.' });

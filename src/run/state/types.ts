@@ -223,7 +223,11 @@ type QuestionState = {
 
 type KeyStepState = {
   /** Null while the steps are being found. Two side-by-side runs have the same. */
-  readonly keySteps?: { readonly steps: readonly KeyStep[]; readonly controls: KeyStepControls } | null;
+  readonly keySteps?: {
+    readonly steps: readonly KeyStep[];
+    readonly followsAction?: boolean;
+    readonly controls: KeyStepControls;
+  } | null;
   /** The index of the current key step: −1 before the first, and their number at the answer. */
   readonly keyStep?: number;
   /** The key step that this run's stage shows. */

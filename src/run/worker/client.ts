@@ -289,6 +289,7 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
     index: forwardForRun('index', poll),
     keySteps: forwardForRun('keySteps', askInBackground),
     answer: forwardForRun('answer', askInBackground),
+    partsAlone: forwardForRun('partsAlone', askInBackground),
     requests: forwardForRun('requests', askInBackground),
     follow: forwardForRun('follow', askInBackground),
     close(run) {

@@ -6,7 +6,7 @@ import { finish } from '../../dev/testing/small.ts';
 import { expandShort } from '../../io/scenarios/short/expand.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import { BEGINNING, kernelOf } from '../runs/run.ts';
-import { answerChange } from './answer.ts';
+import { answerChange, type Answered } from './answer.ts';
 import { answerSuggestion } from './suggestion.ts';
 import { runBoth } from './two-runs.ts';
 import { judgeWritten } from './written.ts';
@@ -36,58 +36,61 @@ const start = (text: string) => kernelOf({ scenario: expandShort(parse(text), re
 
 const cuts = (...links: string[]): Suggestion => ({ do: links.map((link) => ({ kind: 'cut', link })) });
 
+const keysOf = ({ sentences }: Answered) => sentences.map(({ key }) => key.replace('answer.', ''));
+
+/** A column of the table, by the names of its rows. */
+const columnOf = ({ figures }: Answered, run: 'without' | 'with') =>
+  Object.fromEntries(figures.map((figure) => [figure.name, Number(figure[run])]));
+
+function countAll(answered: Answered, run: 'without' | 'with'): number {
+  const column = columnOf(answered, run);
+  return ['doneInTime', 'late', 'failed', 'overdue', 'pending'].reduce((sum, name) => sum + (column[name] ?? 0), 0);
+}
+
 describe('any action has an answer', () => {
-  test('the crash of a part that nobody calls makes no clear difference', () => {
-    const { sentences, figures } = answerFile(SHOP, '{ at: 1s, do: { crash: spare } }');
-    expect([sentences, figures]).toMatchObject([
-      [{ key: 'answer.instances.none' }, { key: 'answer.work.none', args: { now: '0', before: '0' } }],
-      [],
-    ]);
+  test('the crash of a part that nobody calls affects no request, and has the table too', () => {
+    const answered = answerFile(SHOP, '{ at: 1s, do: { crash: spare } }');
+    expect(keysOf(answered).at(-1)).toBe('work.unaffected');
+    expect(columnOf(answered, 'with')['doneInTime']).toBeGreaterThan(100);
+    expect(columnOf(answered, 'with')).toEqual(columnOf(answered, 'without'));
+  });
+
+  test('a dead database is a condition, and fails the requests that the run without it serves', () => {
+    const answered = answerFile(SHOP, '{ at: 1s, do: { crash: db } }');
+    expect(keysOf(answered)).toEqual(['condition', 'counts.new', 'outage.lasts']);
+    expect(answered.worse).toEqual({ outcome: 'failed', unit: 'requests' });
+    expect(columnOf(answered, 'with')['failed']! / countAll(answered, 'without')).toBeGreaterThan(0.9);
+  });
+
+  test('a condition that both runs have is not stated', () => {
+    const answered = answerFile(`${SHOP}events: [{ at: 1s, crash: db }]\n`, '{ at: 2s, do: { crash: spare } }');
+    const conditions = answered.sentences.flatMap(({ words }) => words?.['condition']?.en.split(':')[0] ?? []);
+    expect([conditions, keysOf(answered).at(-1)]).toEqual([['spare'], 'counts.same']);
+  });
+
+  test('requests that hang within a long deadline are not called unaffected', () => {
+    const slow = SHOP.replace('timeout: 1s', 'timeout: 30s').replace('50/s', '10/s');
+    const answered = answerFile(`${slow}overdueAfter: 20s\n`, '{ at: 1s, do: { pause: api } }');
+    expect(keysOf(answered)).toContain('counts.new');
+    expect(columnOf(answered, 'with')['pending']).toBeGreaterThan(20);
+  });
+
+  test('writes that are made twice have a row, counted from the action on', () => {
+    const file = `until: 4s
+parts:
+  users: { is: clients, rate: 10/s, writes: 100%, calls: db, timeout: 100ms, retries: 1 }
+  db: { is: database, connections: 50, work: 150ms, distribution: constant }
+`;
+    const answered = answerFile(file, '{ at: 2s, do: { configure: db, set: { work: 1ms } } }');
+    const without = columnOf(answered, 'without');
+    expect(Math.abs(without['writesRepeated']! - without['failed']!)).toBeLessThan(5);
+    expect(columnOf(answered, 'with')['writesRepeated']).toBeLessThan(5);
   });
 
   test('a setting that returns to its first value ends the scenario’s own fault early', () => {
     const file = `${SHOP}events: [{ at: 1s, configure: db, set: { errors: 100% }, for: 2s }]\n`;
-    const { sentences } = answerFile(file, '{ at: 2s, do: { configure: db, set: { errors: 0% } } }');
-    expect(sentences[0]!.key).toBe('answer.work.better');
-  });
-
-  test('a second crash is not given the outage of the first', () => {
-    const file = `${SHOP.replace('4s', '8s')}events: [{ at: 1s, crash: db, for: 2s }]\n`;
-    const { sentences } = answerFile(file, '{ at: 3s, do: { crash: api, for: 1s } }');
-    expect(sentences.at(-1)!.key).toBe('answer.outage.ends-at');
-  });
-
-  test('requests that fail instead of waiting are not called "no difference in failures"', () => {
-    const file = `${SHOP.replace('timeout: 1s', 'timeout: 60s')}events: [{ at: 1s, pause: db }]\n`;
-    const { sentences } = answerFile(file, '{ at: 2s, do: { crash: api } }');
-    expect(sentences.map(({ key }) => key)).toContain('answer.work.counts');
-  });
-
-  test('no more failures among fewer requests are not told as a change for the worse', () => {
-    const file = `${SHOP.replace('50/s', '200/s')}events: [{ at: 0s, crash: db, for: 1s }]\n`;
-    const quieter = file.replace('}]\n', '}, { at: 900ms, configure: users, set: { rate: 120/s } }]\n');
-    const kernels = [file, quieter].map((text) => {
-      const { scenario } = expandShort(parse(text), registry);
-      return kernelOf({ scenario, registry }, scenario.interventions);
-    });
-    const { sentences } = finish(answerChange([kernels[0]!, kernels[1]!], BEGINNING));
-    expect(sentences.map(({ key }) => key)).not.toContain('answer.work.worse');
-  });
-
-  test('a stall of clients that send one request at a time is told by its longest wait', () => {
-    const { sentences } = answerBuiltin('application-semi-synchronous', {
-      at: 1e9,
-      do: [{ kind: 'crash', node: 'monitor' }],
-    });
-    expect(sentences.map(({ key }) => key)).toEqual(['answer.primary.one', 'answer.work.longest']);
-  });
-
-  test('a stall that has not reached the deadline is told by its longest wait', () => {
-    const slow =
-      'parts: { users: { is: clients, rate: 10/s, calls: api, timeout: 30s }, api: { is: service, work: 5ms } }';
-    const { sentences } = answerFile(`${slow}\noverdueAfter: 20s\nuntil: 4s\n`, '{ at: 1s, do: { pause: api } }');
-    expect(sentences.map(({ key }) => key)).toEqual(['answer.instances.none', 'answer.work.longest']);
-    expect(sentences[1]!.args['now']).toMatch(/^≥ (2\.[5-9]|3) s$/);
+    const answered = answerFile(file, '{ at: 2s, do: { configure: db, set: { errors: 0% } } }');
+    expect(columnOf(answered, 'with')['failed']).toBeLessThan(columnOf(answered, 'without')['failed']! / 10);
   });
 
   test('a balancer in panic mode says so, and not that all servers are in rotation', () => {
@@ -101,29 +104,9 @@ describe('any action has an answer', () => {
     expect(sentences.at(-1)).toEqual({ key: 'answer.ends-early', args: { now: 0, before: 10 } });
   });
 
-  test('work is called done, without a word of its deadline, if none is late', () => {
-    const { figures } = answerFile(SHOP, '{ at: 1s, do: { configure: db, set: { errors: 100% } } }');
-    expect(figures.map(({ name }) => name)).toEqual(['failed', 'done', 'pending']);
-  });
-
-  test('a dead database fails the requests that the run without it serves', () => {
-    const { sentences, figures } = answerFile(SHOP, '{ at: 1s, do: { crash: db } }');
-    const [failed, done] = figures;
-    expect(sentences).toMatchObject([
-      { key: 'answer.instances.none', args: { part: 'db' } },
-      { key: 'answer.work.worse', args: { now: String(failed!.with), shareBefore: '0%' } },
-      { key: 'answer.outage.lasts' },
-    ]);
-    expect(failed!.without).toBe(0);
-    expect(Math.abs(Number(failed!.with) - Number(done!.without))).toBeLessThan(5);
-  });
-
   test('a slower service is told by its delay, and an overloaded one by its failures', () => {
-    const keysAt = (work: string) => answerFile(SHOP, `{ set: { api.work: ${work} } }`).sentences.map(({ key }) => key);
-    expect([keysAt('30ms'), keysAt('400ms')]).toEqual([
-      ['answer.work.delay'],
-      ['answer.work.worse', 'answer.outage.lasts'],
-    ]);
+    const keysAt = (work: string) => keysOf(answerFile(SHOP, `{ set: { api.work: ${work} } }`));
+    expect([keysAt('30ms'), keysAt('400ms')]).toEqual([['work.delay'], ['condition', 'counts.other', 'outage.lasts']]);
   });
 
   test('a cut is told by the new route, and a split by the missing path', () => {
@@ -143,10 +126,7 @@ describe('any action has an answer', () => {
     const told = (action: string) => answerFile(RAFT, `{ at: 1s, do: ${action} }`).sentences[0];
     expect(told(`{ partition: [${leader}] }`)).toMatchObject({ key: 'answer.majority.two', args: { before: leader } });
     expect(told(`{ crash: ${leader} }`)).toMatchObject({ key: 'answer.majority.new', args: { before: leader } });
-    expect(told('{ crash: [n1, n2, n3] }')).toMatchObject({
-      key: 'answer.majority.down',
-      args: { count: 2, all: 5, needed: 3 },
-    });
+    expect(told('{ crash: [n1, n2, n3] }')).toMatchObject({ key: 'answer.majority.none' });
   });
 
   test('a finite job that only takes longer is answered with the time of its last message', () => {
@@ -158,17 +138,9 @@ describe('any action has an answer', () => {
     ]);
   });
 
-  test('fewer failures are not the news where fewer requests succeed', () => {
-    const failing = SHOP.replace('work: 5ms', 'work: 5ms, errors: 20%');
-    const keys = answerFile(failing, '{ at: 1s, do: { crash: users } }').sentences.map(({ key }) => key);
-    expect(keys).toContain('answer.work.offered');
-    expect(keys).not.toContain('answer.work.better');
-  });
-
   test('both columns add up to the same requests, although a frozen database leaves more of them pending', () => {
-    const { figures } = answerFile(SHOP, '{ at: 1s, do: { pause: db } }');
-    const total = (run: 'without' | 'with') => figures.reduce((sum, figure) => sum + Number(figure[run]), 0);
-    expect(total('with')).toBe(total('without'));
+    const answered = answerFile(SHOP, '{ at: 1s, do: { pause: db } }');
+    expect(countAll(answered, 'with')).toBe(countAll(answered, 'without'));
   });
 
   test('no count is negative where more work is offered, and some of it fails', () => {
@@ -183,19 +155,14 @@ until: 8s
     expect(figures.find(({ name }) => name === 'pending')!.without).toBeGreaterThanOrEqual(0);
   });
 
-  test('an overload has one sentence of figures, and no row with another total of its requests', () => {
-    const { sentences, figures } = answerFile(SHOP, '{ at: 1s, do: { configure: users, set: { rate: 2000/s } } }');
-    expect(sentences.map(({ key }) => key)).toEqual(['answer.work.worse', 'answer.outage.lasts']);
-    expect(figures.map(({ name }) => name)).toEqual(['failed', 'done', 'pending']);
-  });
-
   test('a broker’s first consumer ends the loss of messages, not the messages', () => {
     const file = 'until: 4s\nparts:\n  users: { is: clients, rate: 10/s, publishes: bus }\n  bus: rabbitmq\n';
     const kernels = [start(file), start(`${file}  mail: { is: service, consumes: bus }`)] as const;
-    expect(finish(answerChange(kernels, BEGINNING)).sentences.map(({ key }) => key)).toContain('answer.work.gone');
+    const answered = finish(answerChange(kernels, BEGINNING));
+    expect([columnOf(answered, 'with')['failed'], answered.worse]).toEqual([0, undefined]);
   });
 
-  test.each(['users', 'api', 'buy', 'audit', 'mail'])('renaming %s makes no clear difference', (name) => {
+  test.each(['users', 'api', 'buy', 'audit', 'mail'])('renaming %s changes no count', (name) => {
     const file = `until: 3s
 parts:
   users: { is: clients, rate: 40/s, calls: [api/buy, api/look] }
@@ -208,8 +175,8 @@ parts:
   audit: service
   bus: rabbitmq
   mail: { is: service, consumes: bus }`;
-    const { sentences } = finish(answerChange([start(file), start(file.replaceAll(name, 'other'))], BEGINNING));
-    expect(sentences.filter(({ key }) => key.startsWith('answer.work'))).toMatchObject([{ key: 'answer.work.none' }]);
+    const answered = finish(answerChange([start(file), start(file.replaceAll(name, 'other'))], BEGINNING));
+    expect(keysOf(answered)).toEqual([expect.stringMatching(/^work\.(unaffected|delay)$/)]);
   });
 
   test('a router that is cut off is found in a large network', () => {
@@ -226,10 +193,9 @@ parts:
   billing: { is: service, consumes: orders }
 until: 8s
 `;
-    const { sentences, until } = answerFile(queue, '{ at: 2s, do: { crash: billing } }');
-    const { args, words } = sentences.find(({ key }) => key === 'answer.work.worse')!;
-    expect(words).toMatchObject({ work: { en: 'messages to billing' }, harm: { en: 'wait too long' } });
-    expect([args['now'], until]).toEqual([args['all'], 8e9]);
+    const answered = answerFile(queue, '{ at: 2s, do: { crash: billing } }');
+    expect(answered.sentences.flatMap(({ words }) => words?.['work']?.en ?? [])).toEqual(['messages to billing']);
+    expect([columnOf(answered, 'with')['messages.doneInTime'], answered.until]).toEqual([0, 8e9]);
   });
 
   test('an edit is compared through a fault that the user has made after the end of the scenario', () => {
@@ -254,19 +220,24 @@ until: 25s
 
   test('a cut that loses the slow messages is told as a loss, and not as a shorter delay', () => {
     const keys = answerBuiltin('message-causal-order', { ...cuts('Ann-Cid'), at: 1e8 }).sentences.map(({ key }) => key);
-    expect(keys[0]).toBe('answer.work.worse');
+    expect(keys[0]).toBe('answer.counts.new');
     expect(keys).not.toContain('answer.work.delay');
   });
 
   test('a repair is told by the failures that it prevents, and not by a delay', () => {
     const { sentences } = answerFile(`${SHOP}events: [{ at: 1s, crash: api }]\n`, '{ without: e1 }');
-    expect(sentences).toMatchObject([{ key: 'answer.work.better', args: { now: '0' } }]);
+    expect(sentences).toMatchObject([{ key: 'answer.counts.other' }]);
   });
 
   test('a comparison outlasts the failover of a broker, after which no message is lost', () => {
-    const { sentences, figures } = answerBuiltin('broker-partitions', { at: 1e9, do: [{ kind: 'crash', node: 'b1' }] });
-    expect(sentences.at(-1)!.key).toBe('answer.outage.ends');
-    expect(figures.map(({ name }) => name)).toEqual(['late', 'doneInTime', 'pending']);
+    const answered = answerBuiltin('broker-partitions', { at: 1e9, do: [{ kind: 'crash', node: 'b1' }] });
+    expect(Object.keys(columnOf(answered, 'with'))).toEqual([
+      'doneInTime',
+      'late',
+      'pending',
+      'delayMeanMs',
+      'outageMs',
+    ]);
   });
 
   test('a check that fails comes before all else', () => {
@@ -358,6 +329,6 @@ test.each([
 
 test('a frozen router is answered after its dead interval, which lies beyond the end of the scenario', () => {
   const { sentences, until } = answerBuiltin('routing-two-ways', { at: 12e9, do: [{ kind: 'pause', node: 'C' }] });
-  expect(sentences[1]).toMatchObject({ key: 'answer.route.via', args: { via: 'D' } });
+  expect(sentences[0]).toMatchObject({ key: 'answer.route.via', args: { via: 'D' } });
   expect(until).toBeGreaterThan(50e9);
 });

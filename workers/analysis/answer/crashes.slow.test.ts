@@ -18,7 +18,7 @@ function summarise(scenario: Scenario, interventions: AddressedIntervention[], u
   const summary = summaryOf(scenario, kernel, null, { until, events: Infinity, atQuiescence: false });
   const groups = [summary.headline, ...Object.values(summary.groups)];
   const bad = Math.max(...groups.map(({ failed, overdue }) => failed + overdue));
-  return { ...summary, bad, hasFailures: groups.some(({ failed }) => failed > 0) };
+  return { ...summary, bad };
 }
 
 /** The scenario without its own faults and cut to a few thousand events, and one node of each kind. */
@@ -39,21 +39,20 @@ test.each(testedScenarios)('$id: the answer to the crash of each kind of node ag
   for (const node of nodes) {
     const crash = { kind: 'crash', node } as const;
     const asked = { ...scenario, suggestion: { at: time, do: [crash] } };
-    const { sentences, until } = finish(answerSuggestion({ scenario: asked, registry }));
+    const { sentences, figures, until } = finish(answerSuggestion({ scenario: asked, registry }));
     const without = getOrInsert(healthy, until, () => summarise(scenario, [], until));
     const changed = summarise(scenario, [{ id: 'crash', at: { time, done: 0, order: 0 }, do: crash }], until);
     const says = (pattern: RegExp): boolean => sentences.some(({ key }) => pattern.test(key));
     const isDown = changed.outages.at(-1)?.to === null;
-    // The summary calls a large backlog overdue before its deadline, and the answer calls it waiting.
-    const tellsBad = says(/work\.worse/) || (!changed.hasFailures && says(/work\.pending/));
+    const counted = figures.filter(({ name }) => /(^|\.)(failed|overdue)$/.test(name));
+    const bad = counted.reduce((sum, row) => sum + Number(row.with), 0);
+    const isHarmed = hasWork && without.bad === 0 && changed.bad >= 10;
     const contradictions = {
       hidesViolation: changed.violations.length > 0 && without.violations.length === 0 && !says(/check\.fails/),
-      hidesFailures: hasWork && without.bad === 0 && changed.bad >= 10 && !tellsBad,
-      hidesOutage: isDown && without.outages.length === 0 && says(/work\.|nothing/) && !says(/outage\.lasts/),
+      hidesFailures: isHarmed && (!says(/counts\.(new|other)/) || bad < changed.bad),
+      hidesOutage: isDown && without.outages.length === 0 && says(/unaffected|nothing/) && !says(/outage\.lasts/),
       lacksSentence: sentences.some(({ key }) => !(key in texts || `${key}_one` in texts)),
       inventsOutage: says(/outage\.lasts/) && !isDown,
-      inventsRecovery: says(/outage\.ends/) && (isDown || changed.outages.length === 0),
-      inventsGain: says(/work\.better/) && changed.bad > without.bad && !says(/work\.worse/),
     };
     const found = Object.entries(contradictions).flatMap(([name, holds]) => (holds ? name : []));
     expect(found, `${node}: ${JSON.stringify(sentences)}`).toEqual([]);

@@ -1,97 +1,122 @@
-/** The answer to any change: the checks, the protocol's result, and what became of the work. */
-import type { Effect } from '../../core/contract/effect.ts';
+/** The answer to any change: the checks, the protocol's result, its conditions, and the counts of the work. */
+import type { Effect, Finding } from '../../core/contract/effect.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import { formatFigure, type AnswerSentence } from '../../core/model/presentation/answer.ts';
+import { addedConditions, describeCondition, type ConditionPeriod } from '../../core/model/condition.ts';
+import { formatFigure, type AnswerSentence, type RunDifference } from '../../core/model/presentation/answer.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
+import { findRecovery } from '../../core/model/work/recovery.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { findUnmetNeed } from '../runs/changed-settings.ts';
-import { findEffect, isClear, isNotable } from '../runs/effect/effect.ts';
-import { nameWork } from '../runs/effect/words.ts';
+import { findEffect, isNotable } from '../runs/effect/effect.ts';
+import { formatDelay, nameUnit } from '../runs/effect/words.ts';
 import { listFailedChecks } from '../runs/recorder.ts';
 import { tellFixedServer, tellLostLeaders, tellResults, tellSender } from './result.ts';
+import type { RunWatch } from './run-watch.ts';
+import { listRows } from './table.ts';
 import { readWork, type TwoRuns } from './two-runs.ts';
-import { tellWork, type Told } from './work.ts';
+import { describeSameWork, describeWork } from './work.ts';
 
-const nothing: Told = { sentences: [], figures: [] };
-/** The sentences that compare how much work is offered. */
-const OF_AMOUNT: readonly unknown[] = ['answer.work.offered', 'answer.work.more', 'answer.work.fewer'];
+const CONDITIONS_SHOWN = 3;
 
-function tellChecks({ broken: [broken], mended: [mended] }: Effect, runs: TwoRuns): AnswerSentence[] {
+function describeChecks({ broken: [broken], mended: [mended] }: Effect, runs: TwoRuns): AnswerSentence[] {
   if (broken !== undefined) return [{ key: 'answer.check.fails', args: { violation: broken } }];
   // A check that failed before the change belongs to an earlier action.
   const [failed] = listFailedChecks(runs.with.kernel, runs.from);
-  const tell = (key: AnswerSentence['key'], violation?: string) => (violation ? [{ key, args: { violation } }] : []);
-  return [...tell('answer.check.mended', mended), ...tell('answer.check.same', failed)];
+  const state = (key: AnswerSentence['key'], violation?: string) => (violation ? [{ key, args: { violation } }] : []);
+  return [...state('answer.check.mended', mended), ...state('answer.check.same', failed)];
+}
+
+/** The conditions that only the changed run has: of each kind at a part the last, and one of every kind first. */
+export function listNewConditions(changed: readonly ConditionPeriod[], usual: readonly ConditionPeriod[]) {
+  const added = addedConditions(changed, usual);
+  const last = [...new Map(added.map((each) => [`${each.kind} ${each.part}`, each])).values()];
+  // That a node is down only repeats the action.
+  const others = last.filter(({ kind }) => kind !== 'down');
+  const shown = others.length > 0 ? others : last;
+  const isFirstOfKind = (each: ConditionPeriod): boolean => shown.find(({ kind }) => kind === each.kind) === each;
+  return [...shown.filter(isFirstOfKind), ...shown.filter((each) => !isFirstOfKind(each))];
+}
+
+function describeConditions({ without, with: changed, until }: TwoRuns): AnswerSentence[] {
+  const read = ({ kernel: { folds, world } }: RunWatch) => folds.conditions(world, until);
+  const added = listNewConditions(read(changed), read(without));
+  const sentences = added.slice(0, CONDITIONS_SHOWN).map((period): AnswerSentence => {
+    const { from, to } = period;
+    const condition = { en: describeCondition(period, 'en'), zh: describeCondition(period, 'zh') };
+    if (to === null) return { key: 'answer.condition', args: {}, words: { condition } };
+    return { key: 'answer.condition.over', args: { time: formatDelay(to - from) }, words: { condition } };
+  });
+  const count = added.length - sentences.length;
+  return count > 0 ? [...sentences, { key: 'answer.condition.more', args: { count } }] : sentences;
 }
 
 /** Compares when a finite job's last message arrives in each run. Such a job has too few units for a mean delay. */
-function tellEnd({ without, with: changed, until }: TwoRuns): Told {
+function describeEnd({ without, with: changed, until }: TwoRuns): AnswerSentence[] {
+  const { unit, resultMetrics } = changed.kernel.folds.subject;
   const usual = without.report(until).headline;
   const now = changed.report(until).headline;
   const before = usual.lastDoneAt;
   const after = now.lastDoneAt ?? 0;
-  const { unit } = changed.kernel.folds.subject;
-  if (!before || !isNotable(before, after)) return nothing;
   // A job that only the change lets finish had no end to compare with.
-  if (usual.pending + usual.overdue > now.pending + now.overdue) return nothing;
+  const wasUnfinished = usual.pending + usual.overdue > now.pending + now.overdue;
+  if (!resultMetrics || !before || !isNotable(before, after) || wasUnfinished) return [];
   // A job that breaks off is no quicker.
   if (after < before && now.done < usual.done) {
-    const early: AnswerSentence = { key: 'answer.ends-early', args: { now: now.done, before: usual.done } };
-    return unit === 'packets' ? { ...nothing, sentences: [early] } : nothing;
+    return unit === 'packets' ? [{ key: 'answer.ends-early', args: { now: now.done, before: usual.done } }] : [];
   }
   // Periodic packets have no end.
-  if (unit === 'packets' && changed.kernel.nextTime !== null) return nothing;
-  const work = nameWork({ name: '', kind: 'headline', unit, isCallee: false }, []);
-  const figure = { name: 'lastArrivalMs', without: before / MILLISECOND, with: after / MILLISECOND };
-  const args = { now: formatFigure('Ms', figure.with), before: formatFigure('Ms', figure.without) };
-  return {
-    sentences: [{ key: 'answer.lastArrivalMs', args, words: { work } }],
-    figures: [figure],
-    harm: after > before ? 'waits' : undefined,
-  };
+  if (unit === 'packets' && changed.kernel.nextTime !== null) return [];
+  const args = { now: formatFigure('Ms', after / MILLISECOND), before: formatFigure('Ms', before / MILLISECOND) };
+  return [{ key: 'answer.lastArrivalMs', args, words: { work: nameUnit(unit) } }];
 }
 
-/** What the change does to the work. For a finite job, that may be only when it ends. */
-function tellCost(runs: TwoRuns, { findings }: Effect): Told {
-  if (!runs.with.kernel.folds.subject.resultMetrics) return tellWork(runs, findings);
-  // A finite job's outcome already covers its few units of work.
-  if (runs.with.report(runs.until).headline.agreement) return tellEnd(runs);
-  const work = tellWork(runs, findings);
-  const end = tellEnd(runs);
-  return work.figures.length === 0 && end !== nothing ? end : work;
+/** Says so if only the changed run ends in an outage. */
+function describeOutage({ without, with: changed, from, until }: TwoRuns): AnswerSentence[] {
+  const lasts = (run: RunWatch): boolean => findRecovery(run.report(until), from).isLasting;
+  return lasts(changed) && !lasts(without) ? [{ key: 'answer.outage.lasts', args: { time: formatDelay(until) } }] : [];
 }
 
 const packetsSent = ({ world }: Kernel): number[] => world.nodes.map(({ sent }) => sent);
 
 /** Says that a changed setting is ignored, if its protocol warns so and every node sends as many packets as before. */
-function tellIgnored({ from, without, with: { kernel } }: TwoRuns): AnswerSentence | null {
+function describeIgnored({ from, without, with: { kernel } }: TwoRuns): AnswerSentence | null {
   if (!isSameJson(packetsSent(kernel), packetsSent(without.kernel))) return null;
   const action = kernel.setup.interventions.findLast(({ at }) => at.time === from);
   const needs = action && findUnmetNeed(action, kernel.setup);
   return needs ? { key: 'answer.ignored', args: { needs } } : null;
 }
 
-export function tellDifferences(runs: TwoRuns): Told {
+/** The worst outcome of which the changed run has more. */
+function findWorse(findings: readonly Finding[]): RunDifference['worse'] {
+  const worse = (['failed', 'overdue', 'late'] as const).flatMap((outcome) =>
+    findings.flatMap((each) => (each.with[outcome] > each.without[outcome] ? { outcome, unit: each.group.unit } : [])),
+  );
+  return worse[0];
+}
+
+export function describeDifferences(runs: TwoRuns): Pick<RunDifference, 'sentences' | 'figures' | 'worse'> {
   const [without, changed] = readWork(runs);
-  const ignored = tellIgnored(runs);
+  const ignored = describeIgnored(runs);
   if (ignored && isSameJson(without, changed)) return { sentences: [ignored], figures: [] };
   const effect = findEffect(without, changed);
-  const cost = tellCost(runs, effect);
-  const sender = tellSender(runs);
-  const [group] = changed.groups;
-  const { offered, done, failed } = runs.with.workSince(runs.until);
-  const isIdle = group && cost.sentences.length + offered + done + failed === 0;
+  const { findings } = effect;
+  const counts = describeWork(findings);
+  const work = counts.length > 0 ? counts : describeEnd(runs);
+  const isChanged = work.length > 0;
+  const isIdle = findings.length > 0 && findings.every((each) => each.with.offered + each.without.offered === 0);
   // Nodes that seek agreement have a result without any work. Other results would seem to have been tried.
-  const isUntried = isIdle && !runs.with.report(runs.until).headline.agreement;
-  const isWorkChanged = cost.sentences.length > 0 && (effect.findings.some(isClear) || cost.harm === 'fails');
-  const isOfAmount = OF_AMOUNT.includes(cost.sentences[0]?.key);
-  // A stopped sender explains another amount of work, so it comes first, in place of the result.
-  const results = sender && isOfAmount ? [sender] : tellResults(runs, isUntried || isWorkChanged);
-  const fixed = isWorkChanged || cost.harm ? tellFixedServer(runs) : null;
-  const told = [...tellChecks(effect, runs), ...results, tellLostLeaders(runs), fixed, ...cost.sentences, sender];
-  const found = [...new Set(told)].filter((each) => each !== null);
-  if (isIdle && (found.length === 0 || isUntried)) {
-    found.push({ key: 'answer.work.idle', args: {}, words: { work: nameWork(group, []) } });
-  }
-  return { ...cost, sentences: found.length > 0 ? found : [{ key: 'answer.nothing', args: {} }] };
+  const { agreement } = runs.with.report(runs.until).headline;
+  const sentences = [
+    describeChecks(effect, runs),
+    tellResults(runs, !agreement && (counts.length > 0 || isIdle)),
+    [tellLostLeaders(runs), isChanged ? tellFixedServer(runs) : null, tellSender(runs)].filter((each) => each !== null),
+    describeConditions(runs),
+    isChanged ? work : isIdle && agreement ? [] : describeSameWork(findings),
+    describeOutage(runs),
+  ].flat();
+  return {
+    sentences: sentences.length > 0 ? sentences : [{ key: 'answer.nothing', args: {} }],
+    figures: listRows(runs, findings),
+    worse: findWorse(findings),
+  };
 }

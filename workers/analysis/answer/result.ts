@@ -53,7 +53,7 @@ function findNewMember({ without, with: { kernel } }: TwoRuns): string | undefin
 }
 
 /** What has become of a consumer or a router that only the changed run has. */
-export function tellNewMember(runs: TwoRuns): AnswerSentence | null {
+function tellNewMember(runs: TwoRuns): AnswerSentence | null {
   const { kernel, handled } = runs.with;
   const { world, worldView } = kernel;
   const node = findNewMember(runs);
@@ -75,7 +75,8 @@ function tellTakeover({ without, with: changed }: TwoRuns): AnswerSentence | nul
   const shifts = [...new Set([...without.handled.keys(), ...changed.handled.keys()])]
     .map((node) => ({ node, now: changed.handled.get(node) ?? 0, before: without.handled.get(node) ?? 0 }))
     .filter(({ now, before }) => isNotable(now, before));
-  const taker = shifts.find(({ now, before }) => now > before);
+  // A renamed consumer takes nothing over from its former self.
+  const taker = shifts.find(({ node, now, before }) => now > before && without.kernel.world.nodeIndices.has(node));
   const giver = shifts.find(({ now, before }) => now < before);
   return taker && giver ? { key: 'answer.takeover', args: { node: taker.node, from: giver.node } } : null;
 }
@@ -125,7 +126,7 @@ export function tellLostLeaders({ without, with: changed }: TwoRuns): AnswerSent
 }
 
 /** Each protocol's sentence on how the changed run ends, and whether it would be the same without the change. */
-export function listResults(changed: Kernel, unchanged: Kernel, until: Nanoseconds) {
+function listResults(changed: Kernel, unchanged: Kernel, until: Nanoseconds) {
   return listProtocolsWithResult(changed).map((entry) => {
     const without = endOf(unchanged, entry, until);
     const sentence = entry.result!(endOf(changed, entry, until), without);
@@ -150,6 +151,5 @@ export function tellResults(runs: TwoRuns, onlyNews = false): AnswerSentence[] {
   const unchanged = results[0]?.sentence;
   if (!unchanged) return tellRoutes(runs);
   if (onlyNews) return [];
-  // A sentence whose key ends in `.same` makes that comparison itself.
-  return unchanged.key.endsWith('.same') ? [unchanged] : [unchanged, { key: 'answer.unchanged', args: {} }];
+  return unchanged.comparesRuns ? [unchanged] : [unchanged, { key: 'answer.unchanged', args: {} }];
 }

@@ -75,7 +75,7 @@ function tellChangedRoutes(runs: TwoRuns): AnswerSentence[] {
   return [...kept.map(({ from, to }) => ({ key: 'answer.route.kept', args: { from, to } }) as const), tellRoute(other)];
 }
 
-/** In a run about routing: its changed route, after a newly frozen router, which goes on forwarding. */
+/** In a run about routing: its changed route, and a newly frozen router, which goes on forwarding. */
 export function tellRoutes(runs: TwoRuns): AnswerSentence[] {
   const { kernel } = runs.with;
   if (!isAboutRouting(kernel)) return [];
@@ -83,7 +83,5 @@ export function tellRoutes(runs: TwoRuns): AnswerSentence[] {
   const { worldView } = kernel;
   const frozen = worldView.nodes.filter((id) => worldView.isPaused(id) && isRouter(kernel, id));
   const node = frozen.find((id) => !runs.without.kernel.worldView.isPaused(id));
-  return node && told[0]?.key !== 'answer.route.none'
-    ? [{ key: 'answer.route.frozen', args: { node } }, ...told]
-    : told;
+  return node ? [...told, { key: 'answer.route.frozen', args: { node } }] : told;
 }

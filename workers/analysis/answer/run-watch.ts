@@ -1,5 +1,4 @@
 /** Follows one run from the action on, and reads its figures at the end. */
-import type { RunRecord } from '../../core/contract/effect.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { findNode } from '../../core/kernel/world.ts';
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
@@ -73,12 +72,11 @@ export class RunWatch {
   readonly kernel: Kernel;
   readonly facts: FactWatch;
   readonly work: WorkRecorder;
-  /** The work that was open at the action. */
-  readonly underWay: RunRecord;
   /** How many messages each consumer has handled. */
   readonly handled = new Map<string | null, number>();
   readonly #from: Nanoseconds;
   readonly workBefore: Outcomes;
+  readonly metricsBefore: { readonly [name: string]: number | null };
   readonly agreementBefore: Agreement | null;
   readonly #figures: readonly AnswerFigure[];
   readonly #sightings = new Map<AnswerFigure, Sightings>();
@@ -89,7 +87,7 @@ export class RunWatch {
     this.kernel = kernel;
     this.facts = new FactWatch(kernel, facts);
     this.work = new WorkRecorder(kernel, { from, to: Infinity });
-    this.underWay = this.work.read(from);
+    this.metricsBefore = this.metrics(from);
     this.#from = from;
     this.workBefore = kernel.folds.outcomes(kernel.world);
     this.agreementBefore = readAgreement(kernel);
@@ -145,6 +143,10 @@ export class RunWatch {
   report(until: Nanoseconds): WorkReport {
     const { world, folds } = this.kernel;
     return folds.report(world, this.kernel.readingTime(until))!;
+  }
+
+  metrics(until: Nanoseconds): RunWatch['metricsBefore'] {
+    return this.kernel.folds.metricValues(this.kernel.world, this.kernel.readingTime(until));
   }
 
   /** The headline over the time from the action on. */

@@ -5,10 +5,6 @@ export const texts = {
   'answer.check.same': '{violation}, with or without the change.',
   'answer.check.mended': 'This <b>no longer happens</b>: {violation}.',
   'answer.majority.none': '<b>No leader</b> has a majority.',
-  'answer.majority.down':
-    '<b>No leader</b> has a majority: {count} of {all} servers {count:is|are} up and running, and {needed} {needed:is|are} needed.',
-  'answer.majority.apart':
-    '<b>No leader</b> has a majority: at most {count} of {all} servers are connected, and {needed} are needed.',
   'answer.majority.leads': '<n>{node}</n> leads in the end, and reaches a majority: {count} of {all} servers.',
   'answer.majority.new':
     '<n>{node}</n> leads in the end, and reaches a majority: {count} of {all} servers. Without the change, <n>{before}</n> does.',
@@ -33,10 +29,6 @@ export const texts = {
   'answer.outcome.unknown': '<b>{outcome}</b> is chosen, but the news does not reach <n>{nodes}</n>.',
   'answer.outcome.unlearnt':
     '<b>{outcome}</b> is chosen, since a quorum has accepted it. But <b>nobody learns that</b>: no proposer gets all of that quorum’s answers.',
-  'answer.outcome.down':
-    'There is <b>no agreement</b>: {count} of {all} acceptors {count:is|are} up and running, and {needed} {needed:is|are} needed.',
-  'answer.outcome.apart':
-    'There is <b>no agreement</b>: a proposer reaches at most {count} of {all} acceptors, and needs {needed}.',
   'answer.broker.down': '<n>{node}</n> is down, so <b>no new message</b> is delivered.',
   'answer.broker.paused': '<n>{node}</n> is frozen, so <b>no new message</b> is delivered.',
   'answer.outcome.duel': 'There is <b>no agreement</b>: <n>{nodes}</n> keep outbidding each other’s ballots.',
@@ -63,8 +55,7 @@ export const texts = {
   'answer.rebalance.waiting': 'A <b>rebalance</b> still waits for <n>{nodes}</n> to rejoin the group.',
   'answer.reader.new': '<n>{node}</n> ends up reading {partitions}.',
   'answer.balancer.none': '<b>No balancer</b> is running.',
-  'answer.balancer.unaware': '<n>{node}</n> has not taken <n>{nodes}</n> out of rotation.',
-  'answer.balancer.unchecked': '<n>{node}</n> sends no health checks, and keeps <n>{nodes}</n> in rotation.',
+  'answer.balancer.unchecked': '<n>{node}</n> sends no health checks.',
   'answer.balancer.idle':
     '<n>{to}</n> has had <b>no request</b> since its restart. <n>{node}</n> still counts {count} lost {count:request|requests} as open there.',
   'answer.balancer.down': 'The balancer <n>{node}</n> is <b>not running</b>.',
@@ -74,7 +65,6 @@ export const texts = {
   'answer.balancer.shift':
     'The load shifts: <n>{to}</n> gets {more} more {more:request|requests}, and <n>{from}</n> {fewer} fewer.',
   'answer.instances': '{part} ends with <b>{count}</b> instead of {before} {before:instance|instances}.',
-  'answer.instances.none': '<b>No instance</b> of {part} is available.',
   'answer.datagrams': 'The running nodes have received <b>{now}</b> datagrams instead of {before}.',
   'answer.page': 'The page has loaded after <b>{now}</b>.',
   'answer.page.new': 'The page has loaded after <b>{now}</b> instead of {before}.',
@@ -97,6 +87,10 @@ export const texts = {
   'answer.distance': '<n>{to}</n> is now <b>{now}</b> away from <n>{from}</n> instead of {before}.',
   'answer.distance.path':
     '<n>{to}</n> is now <b>{now}</b> away from <n>{from}</n> instead of {before}. Its path is <n>{path}</n>.',
+  'answer.distance.path_others':
+    '<n>{to}</n> is now <b>{now}</b> away from <n>{from}</n> instead of {before}. Its path is <n>{path}</n>. The {others:distance|distances} to <n>{others}</n> {others:changes|change} too.',
+  'answer.distance.path_many':
+    '<n>{to}</n> is now <b>{now}</b> away from <n>{from}</n> instead of {before}. Its path is <n>{path}</n>. The distances to {more} more nodes change too.',
   'answer.distance.farthest':
     'No reachable node is farther from <n>{from}</n> than <n>{to}</n>: <b>{now}</b>, along <n>{path}</n>.',
   'answer.distance.same': 'All distances from <n>{from}</n> stay the same.',
@@ -114,28 +108,16 @@ export const texts = {
   'answer.route.back': '<n>{from}</n> can reach <n>{to}</n>.',
   'answer.route.via': 'The route from <n>{from}</n> to <n>{to}</n> ends up going through <n>{via}</n>.',
   'answer.route.other': 'The route from <n>{from}</n> to <n>{to}</n> ends up as <n>{path}</n>.',
-  'answer.work.worse': '<b>{now} of {all}</b> {work} {harm}: {share} instead of {shareBefore}.',
-  'answer.work.better': 'A smaller share of {work} {harm}: <b>{share}</b> ({now} of {all}) instead of {shareBefore}.',
-  'answer.work.none': 'No clear difference in how many {work} {harm}: {now}, against {before}.',
-  'answer.work.same': '{now} of {all} {work} {harm}, and as many without the change.',
-  'answer.work.counts': 'The number of {work} that {harm} is {now}, against {before} without the change.',
-  'answer.work.unharmed': 'From then on no {work} {harm}, with or without the change.',
-  'answer.work.new': '<b>{now} of {all}</b> {work} are done in time.',
+  'answer.condition': '{condition}.',
+  'answer.condition.over': '{condition}, for {time}.',
+  'answer.condition.more': 'The run has {count} more {count:condition|conditions}.',
+  'answer.counts.new': '<b>{counts}</b>.',
+  'answer.counts.other': '<b>{counts}</b>, instead of {before}.',
+  'answer.counts.same': '{counts}, as without the change.',
+  'answer.work.unaffected': 'No {work} is affected.',
+  'answer.work.offered': 'The number of {work} is <b>{now}</b> instead of {before}.',
   'answer.work.idle': 'No new {work} are sent from then on, with or without the change.',
-  'answer.work.pending': 'The number of {work} still waiting is <b>{now}</b> instead of {before}.',
-  'answer.work.chance': 'The mean delay differs, but in so short a run that may be chance.',
-  'answer.work.late': 'Of the rest, {now} {now:waits|wait} too long.',
-  'answer.work.turned-up': '{count} of the {work} that seemed lost before the change {count:is|are} done after all.',
-  'answer.work.gone': '<b>No</b> {work} {harm}, instead of {before}.',
-  'answer.work.offered': 'The number of new {work} goes from {before} to <b>{now}</b>.',
-  'answer.work.more': '<b>{percent}% more</b> {work} are sent.',
-  'answer.work.fewer': '<b>{percent}% fewer</b> {work} are sent.',
   'answer.work.delay': 'On average, completed {work} take <b>{now}</b> instead of {before}.',
-  'answer.work.longest': 'The longest wait of {work} is <b>{now}</b> instead of {before}.',
-  'answer.outage.ends': '{count:The outage lasts|Several outages last a total of} <b>{time}</b>.',
-  'answer.outage.ends-at': 'The outage ends at <b>{time}</b>.',
-  'answer.outage.ends_group': 'For {group}, {count:the outage lasts|several outages last a total of} <b>{time}</b>.',
-  'answer.outage.ends-at_group': 'For {group}, the outage ends at <b>{time}</b>.',
   'answer.outage.lasts': 'At {time} the system has not recovered.',
   'answer.lastArrivalMs': 'The last of the {work} is done at <b>{now}</b> instead of {before}.',
   'answer.ends-early': 'The run falls silent early: <b>{now}</b> messages arrive instead of {before}.',

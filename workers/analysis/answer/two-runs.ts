@@ -17,8 +17,6 @@ import { addUnits, noUnits } from '../runs/effect/units.ts';
 import { deadlineAfter, runTo } from '../runs/run.ts';
 import { RunWatch, type Wanted } from './run-watch.ts';
 
-/** Two runs are computed in this many parts, and shown to a visitor between them. */
-const PARTS = 8;
 /** The time that a failover may take after the protocol's own timeouts. */
 const FAILOVER_MAX = 5 * SECOND;
 /** A recovery is awaited for this long after the change. */
@@ -98,7 +96,6 @@ function conclude(runs: TwoRuns): TwoRuns {
  * @param kernels the run without the change and the run with it, neither of them beyond `from`
  * @param eventsMax how many events both may take together after `from`
  * @param limit ends them before the scenario does
- * @param visit sees them a few times on the way
  * @throws InputError where a run halts
  */
 export function* runBoth(
@@ -107,20 +104,13 @@ export function* runBoth(
   wanted: Wanted,
   eventsMax: number,
   limit: Nanoseconds = Infinity,
-  visit: (runs: TwoRuns) => void = () => {},
 ): Pausable<TwoRuns> {
   for (const kernel of kernels) yield* runTo(kernel, from);
   const without = new RunWatch(kernels[0], from.time, wanted);
   const changed = new RunWatch(kernels[1], from.time, wanted);
   const end = Math.min(limit, Math.max(...kernels.map(({ setup }) => endOf(setup, from.time))));
-  const eventsLast = countEvents(without, changed) + eventsMax;
-  for (let part = 1; ; part++) {
-    const next = from.time + Math.ceil(((end - from.time) * part) / PARTS);
-    const until = yield* advance(without, changed, next, eventsLast);
-    const runs = { without, with: changed, from: from.time, until, isCutShort: until < next };
-    if (runs.isCutShort || part === PARTS) return conclude(runs);
-    visit(runs);
-  }
+  const until = yield* advance(without, changed, end, countEvents(without, changed) + eventsMax);
+  return conclude({ without, with: changed, from: from.time, until, isCutShort: until < end });
 }
 
 /** Runs on beyond the scenario's end, second by second. @throws InputError where a run halts */

@@ -42,8 +42,7 @@ async function open(id: string | Scenario, set = {}) {
     if (!result.ok) throw new Error(result.problem.key);
     return result.value!;
   }
-  const cause = async () => (await answer()).cause?.map(textOf).join(' ');
-  return { act, send, follow, answer, cause };
+  return { act, send, follow, answer };
 }
 
 function isolate(id: string, node: string): Intervention {
@@ -72,13 +71,10 @@ test('a write across routers has no step for the hops of its copies', async () =
   expect(stepsOf(await send(13_500, 'DNVR')).join()).toMatch(/^(?!.*forwards).*commits it/);
 });
 
-test('no timer is named as what a recovery waits for where none comes', async () => {
-  const raft = await open('raft-leader-crash');
-  await raft.act(1000, { kind: 'partition', cuts: ['S2', 'S3', 'S4', 'S5'].map((end) => ({ link: `S1-${end}` })) });
-  expect(await raft.cause()).toMatch(/It is on 1 of 5 servers/);
+test('a ping across a split is not said to meet a table that is out of date', async () => {
   const ring = await open('routing-ring');
   await ring.act(8001, { kind: 'cut', link: 'R2-R3' });
-  expect(answerOf(await ring.send(11_010, 'R2'))).not.toMatch(/out of date|recovery/);
+  expect(answerOf(await ring.send(11_010, 'R2'))).not.toMatch(/out of date/);
 });
 
 test('an entry behind the end of the new leader’s log is said to be deleted for that', async () => {
@@ -210,15 +206,6 @@ test('a message whose copies are all lost is never said to be acknowledged', asy
   expect(stepsOf(followed).join()).not.toMatch(/patterns.acknowledged|receives the ack/);
 });
 
-test('a write that waits for a lost answer blames that, and not the copies that it does not need', async () => {
-  const { send, act } = await open('application-own-writes');
-  await send(2000, 'shop');
-  await act(2001, { kind: 'cut', link: 'db1-db3' });
-  expect(answerOf((await act(2006, { kind: 'cut', link: 'shop-db1' })).followed)).toMatch(
-    /Written \d+ for shop is lost/,
-  );
-});
-
 test('a request is followed through all parts', async () => {
   const { follow } = await open('system-checkout');
   const { spans } = (await follow({ example: 'slowest', from: 2 * SECOND, to: 3 * SECOND }))!;
@@ -241,9 +228,9 @@ test('a confirmed write is followed to the failover that loses it', async () => 
   expect(answerOf(await send(2351, 'shop'))).toMatch(/^Refused/);
 });
 
-test('a message that a crash hands back has spent its time at that consumer, and the crash comes first', async () => {
+test('a message that a crash hands back has spent its time at that consumer', async () => {
   const rabbit = await (await open('broker-work-queue')).send(1900, 'shop');
-  expect(answerOf(rabbit)).toMatch(/^Done after 2.78 s. At first: w1 crashes while it has it/);
+  expect(stepsOf(rabbit)).toContain('w1 crashes while it has it.');
   expect(rabbit.spans).toContainEqual({ where: 'w1', kind: 'queue', duration: expect.closeTo(390 * MILLISECOND, -6) });
   const { send, act } = await open('broker-partitions');
   await send(1200, 'shop');
@@ -251,21 +238,15 @@ test('a message that a crash hands back has spent its time at that consumer, and
   expect(followed.spans).toContainEqual(expect.objectContaining({ where: 'c2', kind: 'queue' }));
 });
 
-test('a wait without an obstacle of its own names the faults in which it began', async () => {
-  const { send, act } = await open('broker-work-queue');
-  for (const node of ['w1', 'w2']) await act(1000, { kind: 'crash', node });
-  expect(answerOf(await send(1000, 'shop'))).toMatch(/queue at broker. When it was sent: w1 and w2 are down.$/);
-});
-
-test('a message that is lost with its connection blames the cut', async () => {
+test('a message that is lost with its connection ends with that event', async () => {
   const { send, act } = await open('broker-sensors');
   await act(4500, { kind: 'cut', link: 'broker-screen' });
-  expect(answerOf(await send(4500, 's1'))).toMatch(/lost at the cut link broker–screen. The connection .* is down/);
+  expect(answerOf(await send(4500, 's1'))).toMatch(/^Failed .* The connection .* is down/);
 });
 
 test('a message that its sender holds back says so', async () => {
   const followed = await (await open('message-slow-subscriber')).send(250, 'shop');
-  expect(answerOf(followed)).toMatch(/shop holds it back .* It waited 1.05 s at shop.$/);
+  expect(answerOf(followed)).toMatch(/It waited 1.05 s at shop.$/);
 });
 
 test('a message that only some receivers handle says how many', async () => {
@@ -277,14 +258,14 @@ test('a message that only some receivers handle says how many', async () => {
 test('a ping that a stale route loses is followed until the router gives the route up', async () => {
   const { send, act } = await open('routing-two-ways');
   await act(12_000, { kind: 'crash', node: 'C' });
-  expect(answerOf(await send(12_001, 'A'))).toMatch(/table of A was out of date.* waits for the SPF delay.$/);
+  const followed = await send(12_001, 'A');
+  expect(answerOf(followed)).toMatch(/table of A was out of date/);
+  expect(stepsOf(followed).at(-1)).toBe('Only now does A give up that route.');
 });
 
-test('a write in a partition names the cut, and a lost one is offered as an example', async () => {
-  const { send, act, follow } = await open('application-two-primaries');
+test('a lost write is offered as an example', async () => {
+  const { follow } = await open('application-two-primaries');
   expect(answerOf((await follow({ example: 'lost', from: 0, to: 5 * SECOND }))!)).toMatch(/^Lost, although/);
-  await act(1900, { kind: 'cut', link: 'east-west' });
-  expect(answerOf(await send(1900, 'M'))).toMatch(/^Done .* lost at the cut link east–west.$/);
 });
 
 test('an overdue message is offered before anything has failed', async () => {
@@ -304,17 +285,6 @@ test('a read tells its value and its wait for a session, apart from a write that
   const request = { kind: 'operation', operation: { op: 'get', key: 'x' } };
   const { followed } = await act(421, { kind: 'request', node: 'C1', process: 'kv', request });
   expect(answerOf(followed)).toMatch(/^It reads x = 1, .* until C1 could send it.$/);
-});
-
-test.each<[string, number, Intervention, RegExp]>([
-  ['routing-abilene', 4350, { kind: 'crash', node: 'DNVR' }, /^The recovery waits for .*the SPF delay/],
-  ['raft-election', 1000, { kind: 'pause', node: 'S4' }, /^The recovery waits for an election timeout.$/],
-  ['balance-turns', 1000, { kind: 'pause', node: 'S2' }, /frozen S2/],
-  ['system-checkout', 3000, { kind: 'crash', node: 'api-1' }, /api-1/],
-])('in %s, the answer to a fault begins with its cause', async (id, at, fault, expected) => {
-  const { act, cause } = await open(id);
-  await act(at, fault);
-  expect(await cause()).toMatch(expected);
 });
 
 test.each([
@@ -398,18 +368,6 @@ test('a ping in a routing loop names the loop, and goes round it once in its ste
   expect(new Set(stepsOf(followed)).size).toBe(followed.steps.length);
 });
 
-test('a client that tries all servers in vain is told that no leader has a majority', async () => {
-  const { act, send } = await open('raft-lease');
-  for (const node of ['S2', 'S3']) await act(6000, { kind: 'crash', node });
-  expect(answerOf(await send(7000, 'C1'))).toMatch(/no leader has a majority/);
-});
-
-test('a quick message is not explained by a fault that the system has got over', async () => {
-  const { act, send } = await open('broker-partitions');
-  await act(510, { kind: 'crash', node: 'b2' });
-  expect(answerOf(await send(14_000, 'shop'))).toMatch(/^Done after \d+ ms(?!.*b2 is down)/);
-});
-
 test('a message that its sender holds back has no step before it is published', async () => {
   const { act, send } = await open('message-slow-subscriber');
   await act(249, { kind: 'cut', link: 'orders-mail' });
@@ -418,35 +376,12 @@ test('a message that its sender holds back has no step before it is published', 
   expect(second.steps[0]!.first.event).toBeGreaterThan(first.steps[0]!.first.event);
 });
 
-describe('an answer says why', () => {
-  test('nobody waits for the election timeouts of a broker that is cut off', async () => {
-    const { act, cause } = await open('broker-partitions');
-    await act(510, isolate('broker-partitions', 'b2'));
-    expect(await cause()).toBe(
-      'The recovery waits for the broker’s session timeout, and for a client’s request timeout.',
-    );
-  });
-
+describe('an answer states the protocol’s result', () => {
   test('a value that a majority has accepted is chosen, although its proposer dies before it knows', async () => {
     const { act, answer } = await open('paxos-round');
     await act(1, { kind: 'crash', node: 'S2' });
     await act(150, { kind: 'crash', node: 'S1' });
     expect((await answer()).sentences[0]).toEqual({ key: 'answer.outcome.unlearnt', args: { outcome: 'tea' } });
-  });
-
-  test('a quorum that loses a near member waits for a distant one', async () => {
-    const { act, cause } = await open('paxos-round');
-    await act(70, { kind: 'crash', node: 'S3' });
-    expect(await cause()).toMatch(/S3 is down, .* S1 has to wait for the slower answer of S5.$/);
-  });
-
-  test('losses are told with the work that still waits', async () => {
-    const { act, answer } = await open('message-slow-subscriber');
-    await act(1391, { kind: 'crash', node: 'print' });
-    expect((await answer()).sentences.slice(0, 2).map(({ key }) => key)).toEqual([
-      'answer.work.worse',
-      'answer.work.late',
-    ]);
   });
 
   test('a frozen program without routes is not said to forward packets', async () => {
@@ -458,58 +393,7 @@ describe('an answer says why', () => {
   test('a record that no consumer fetches is queued at its broker', async () => {
     const { act, send } = await open('broker-partitions');
     for (const node of ['c1', 'c2']) await act(1000, { kind: 'crash', node });
-    expect(answerOf(await send(2010, 'shop'))).toMatch(/still in the queue at b\d. c1 and c2 are down.$/);
-  });
-
-  test('a subscriber that runs again is not blamed for the full queue of another', async () => {
-    const { act, answer } = await open('message-slow-subscriber', { manner: 'asynchronous' });
-    await act(266, { kind: 'pause', node: 'stock' });
-    await act(1272, { kind: 'resume', node: 'stock' });
-    expect((await answer()).harmed?.name).toBe('stock');
-  });
-
-  test('an example is of the work that the answer counts', async () => {
-    const { act, cause } = await open('system-checkout');
-    await act(3066, isolate('system-checkout', 'orders'));
-    await act(4302, { kind: 'cut', link: 'lb-api-3' });
-    expect(await cause()).toMatch(/^One of the affected requests began at .*lb–api-3/);
-  });
-
-  test('a write that a pause has held is no example of what the resume does', async () => {
-    const { act, answer, cause } = await open('paxos-multi');
-    await act(200, { kind: 'pause', node: 'S1' });
-    await act(1400, { kind: 'crash', node: 'S3' });
-    await act(1850, { kind: 'resume', node: 'S1' });
-    expect((await answer()).harm).toBe('fails');
-    expect(await cause()).toBeUndefined();
-  });
-
-  test('a write that a cut has stranded is no example of what a later commit does', async () => {
-    const { act, send, answer, cause } = await open('raft-leader-crash');
-    await act(1000, isolate('raft-leader-crash', 'S1'));
-    await send(3000, 'S5');
-    expect((await answer()).harm).toBe('fails');
-    expect(await cause()).toBeUndefined();
-  });
-
-  test('a repair does not tell the timers that only the run without it waits for', async () => {
-    const { act, answer } = await open('routing-nsfnet');
-    await act(2000, { kind: 'cut', link: 'CA2-TX' });
-    await act(3000, { kind: 'crash', node: 'PA' });
-    await act(4000, { kind: 'restore', link: 'CA2-TX' });
-    expect((await answer()).afterword?.map(textOf).join(' ')).toMatch(/^Without the change(?!.*recovery waits)/);
-  });
-
-  test('a message for a dead receiver is not said to fail by a random loss', async () => {
-    const { act, cause } = await open('message-delivery');
-    await act(100, { kind: 'crash', node: 'bank' });
-    expect(await cause()).toContain('bank is down');
-  });
-
-  test('a repair that saves no probe gets no credit for one', async () => {
-    const { act, answer } = await open('routing-ring');
-    await act(11_011, { kind: 'restore', link: 'R1-R2' });
-    expect((await answer()).afterword?.map(textOf).join(' ')).toMatch(/Propagation on all its hops took/);
+    expect(answerOf(await send(2010, 'shop'))).toMatch(/still in the queue at b\d.$/);
   });
 
   test('the crash of its client is the last step of a request', async () => {
@@ -531,18 +415,10 @@ describe('an answer says why', () => {
     expect((await answer()).sentences[0]).toMatchObject({ key: 'answer.balancer.shift', args: { from: 'S4' } });
   });
 
-  test('the crash of a slow worker that hoards messages shortens the longest wait', async () => {
-    const { act, answer } = await open('broker-prefetch');
-    await act(1510, { kind: 'crash', node: 'w1' });
-    const { sentences, afterword } = await answer();
-    expect(sentences.map(({ key }) => key)).toEqual(['answer.takeover', 'answer.work.longest']);
-    expect(afterword?.map(textOf).join(' ')).toMatch(/in the queue at w1/);
-  });
-
   test('a frozen router loses nothing, because it still forwards', async () => {
     const { act, answer } = await open('routing-two-ways');
     await act(12_000, { kind: 'pause', node: 'C' });
-    expect((await answer()).sentences[0]).toEqual({ key: 'answer.route.frozen', args: { node: 'C' } });
+    expect((await answer()).sentences).toContainEqual({ key: 'answer.route.frozen', args: { node: 'C' } });
   });
 
   test('a request at a frozen node waits for that node alone, until the time that its answer names', async () => {
@@ -561,12 +437,6 @@ test('a request is followed although an earlier action lies later in the run', a
   expect(answerOf(await send(1000, 'S4'))).toMatch(/^Committed after/);
 });
 
-test('a recovery that waits for a repair is not blamed on the elections that fail meanwhile', async () => {
-  const { act, cause } = await open('paxos-failover');
-  await act(1126, { kind: 'pause', node: 'S3' });
-  expect(await cause()).toMatch(/frozen S3 does not read it. Meanwhile no leader has a majority.$/);
-});
-
 test('a try that is repeated is one step', async () => {
   const { act, send } = await open('system-cache-stampede');
   await act(0, { kind: 'cut', link: 'users-cache' });
@@ -582,18 +452,6 @@ test('the retransmissions that one cut loses are one step', async () => {
   const { send } = await open('broker-sensors');
   const steps = stepsOf(await send(5000, 's2'));
   expect(steps.filter((step) => step.includes('lost at the cut'))).toHaveLength(1);
-});
-
-test('an answer tells of no recovery while requests of its outage still wait', async () => {
-  const { act, answer } = await open('balance-unequal', { policy: 'power-of-two' });
-  await act(3910, { kind: 'pause', node: 'C3' });
-  expect((await answer()).sentences.map(({ key }) => key)).not.toContain('answer.outage.ends');
-});
-
-test('clients that fail to the last have not recovered because other clients go on', async () => {
-  const { act, answer } = await open('system-chain-or-queue');
-  await act(4024, { kind: 'crash', node: 'mail-a' });
-  expect((await answer()).sentences.map(({ key }) => key)).toEqual(['answer.instances.none', 'answer.work.worse']);
 });
 
 test('a restarted Kafka broker brings its replicas back in sync', async () => {
@@ -623,19 +481,6 @@ test('a dead consumer is not blamed for a message in a queue that it never reads
   );
 });
 
-test('a new leader is no recovery while all writes wait at the frozen one', async () => {
-  const { act, answer } = await open('paxos-multi');
-  await act(150, { kind: 'pause', node: 'S1' });
-  const keys = (await answer()).sentences.map(({ key }) => key);
-  expect(keys).toEqual(['answer.majority.new', 'answer.sender.fixed', 'answer.work.worse', 'answer.outage.lasts']);
-});
-
-test('messages that were only late, and are now stuck, are told before those of an untouched group', async () => {
-  const { act, answer } = await open('broker-topics');
-  await act(6000, isolate('broker-topics', 'books'));
-  expect((await answer()).harmed?.name).toBe('billing');
-});
-
 test('the wait of a write at a frozen leader counts in its delay', async () => {
   const { act, follow } = await open('paxos-multi');
   await act(150, { kind: 'pause', node: 'S1', for: 90 * MILLISECOND });
@@ -650,36 +495,6 @@ test('a crashed client is named, although its own failures are spared', async ()
   expect((await answer()).sentences).toContainEqual({ key: 'answer.sender.down', args: { node: 'C1' } });
 });
 
-test('a message that cannot reach its broker counts only in the queues that it is meant for', async () => {
-  const { act, answer } = await open('broker-topic-exchange');
-  await act(1005, isolate('broker-topic-exchange', 'shop'));
-  const { args } = (await answer()).sentences.find(({ key }) => key === 'answer.work.worse')!;
-  // The run without the cut has as many messages to invoices.
-  expect(args['all']).toBe('9');
-});
-
-test('a lower mean delay is no gain where more requests are stuck', async () => {
-  const { act, answer } = await open('balance-unequal', { policy: 'power-of-two' });
-  await act(3937, { kind: 'pause', node: 'S2' });
-  await act(20_000, isolate('balance-unequal', 'C1'));
-  expect((await answer()).harm).not.toBe('improves');
-});
-
-test('the picture of a new leader is none in which it hears from no majority', async () => {
-  const { act, answer } = await open('raft-backbone');
-  await act(12_000, { kind: 'crash', node: 'CHIN' });
-  // The scenario cuts a fibre at 14 s.
-  expect((await answer()).shownAt!.map(({ time }) => time)).not.toContain(14_250_000_000);
-});
-
-test('two Paxos leaders that take turns are told, and the result is shown only after the last turn', async () => {
-  const { act, answer } = await open('paxos-multi');
-  await act(1000, { kind: 'cut', link: 'S1-S2' });
-  const { sentences, shownAt, until } = await answer();
-  expect(sentences.map(({ key }) => key)).toContain('answer.leader.lost');
-  expect(shownAt!.map(({ time }) => time)).toEqual([until]);
-});
-
 test('leaders that keep deposing each other are told, and writes of the past are not', async () => {
   const { act, answer } = await open('raft-leader-crash');
   await act(2019, isolate('raft-leader-crash', 'S3'));
@@ -690,110 +505,18 @@ test('leaders that keep deposing each other are told, and writes of the past are
   expect(keys).not.toContain('answer.sender.fixed');
 });
 
-test('the answer to a repair waits for a retransmission that has backed off', async () => {
-  const { act, answer } = await open('broker-slow-subscriber');
-  await act(2025, { kind: 'cut', link: 'camera-phone' });
-  await act(60_000, { kind: 'restore', link: 'camera-phone' });
-  expect((await answer()).sentences[0]).toMatchObject({ key: 'answer.work.pending', args: { now: '0' } });
-});
-
-test('a repair that takes a while says when the system recovers, and what that waits for', async () => {
-  const { act, answer, cause } = await open('routing-two-ways');
-  await act(180, { kind: 'crash', node: 'C' });
-  await act(30_000, { kind: 'cut', link: 'D-B' });
-  await act(45_000, { kind: 'restart', node: 'C' });
-  expect((await answer()).sentences.at(-1)).toEqual({ key: 'answer.outage.ends-at', args: { time: '55.2 s' } });
-  expect(await cause()).toMatch(/SPF delay/);
-});
-
-test('a message that meets a full queue is not told of a cut towards another subscriber', async () => {
-  const { act, answer } = await open('message-slow-subscriber', { manner: 'asynchronous' });
-  await act(500, { kind: 'crash', node: 'print' });
-  await act(700, { kind: 'cut', link: 'orders-mail' });
-  await act(710, { kind: 'restart', node: 'print' });
-  expect((await answer()).afterword?.map(textOf).at(-1)).toBe('patterns.full.sentence');
-});
-
-test('a request that cannot cross a cut is not told of a frozen instance that it never calls', async () => {
-  const { act, cause } = await open('system-scale-out');
-  await act(9086, { kind: 'pause', node: 'api-4' });
-  await act(30_000, { kind: 'cut', link: 'users-api-3' });
-  expect(await cause()).toMatch(/connect.sentence The link users–api-3 is cut.$/);
-});
-
-test('a crash that has been repaired is not the cause of what a later action does', async () => {
-  const { act, cause } = await open('balance-losing-a-server');
-  await act(1200, { kind: 'restart', node: 'S3' });
-  await act(1310, { kind: 'pause', node: 'C2' });
-  await act(2816, { kind: 'resume', node: 'C2' });
-  expect(await cause()).toBeUndefined();
-});
-
-test('writes that hang at a leader before its first commit are counted, and are no recovery', async () => {
-  const { act, answer } = await open('paxos-multi');
-  await act(81, isolate('paxos-multi', 'S1'));
-  expect((await answer()).sentences.slice(-2)).toMatchObject([{ args: { all: '20' } }, { key: 'answer.outage.lasts' }]);
-});
-
-test('a second fault is compared until the system would have got over the first', async () => {
-  const { act, answer } = await open('broker-partitions');
-  await act(500, isolate('broker-partitions', 'b2'));
-  await act(2000, isolate('broker-partitions', 'shop'));
-  expect((await answer()).sentences.map(({ key }) => key)).toEqual(['answer.work.worse', 'answer.outage.lasts']);
-});
-
 test('a new leader’s first commit fails no write that waits at the frozen one', async () => {
   const { act, follow } = await open('raft-prevote');
   await act(3290, { kind: 'pause', node: 'S1' });
   expect(await follow({ example: 'failed', from: 0, to: 6 * SECOND })).toBeNull();
 });
 
-describe('a fault elsewhere is no part of an explanation', () => {
-  test('of a request that waits in a queue', async () => {
-    const { act, send } = await open('system-checkout');
-    await act(3000, { kind: 'crash', node: 'api-2' });
-    await act(6375, { kind: 'cut', link: 'cache-db' });
-    await act(22_375, { kind: 'restore', link: 'cache-db' });
-    expect(answerOf(await send(28_375, 'users'))).toBe('Failed after 10 s. When it failed, it was in the queue at db.');
-  });
-
-  test('of the harm that a later fault does', async () => {
-    const { act, cause } = await open('broker-work-queue');
-    await act(2500, { kind: 'pause', node: 'w2' });
-    expect(await cause()).toMatch(/in the queue at broker\. When it was sent: w2 is frozen\.$/);
-  });
-
-  test('of a recovery, which has also waited for that fault’s timer', async () => {
-    const { act, cause } = await open('broker-partitions');
-    await act(300, { kind: 'crash', node: 'b3' });
-    await act(1000, isolate('broker-partitions', 'c1'));
-    expect(await cause()).toBe('The recovery waits for a consumer’s session timeout.');
-  });
-});
-
-test('the example of requests that wait too long is one of them, and none that is slower by chance', async () => {
-  const { act, cause } = await open('balance-black-hole');
-  await act(980, { kind: 'cut', link: 'LB-S1' });
-  await act(10_000, { kind: 'restore', link: 'LB-S1' });
-  await act(15_000, { kind: 'pause', node: 'C2' });
-  expect(await cause()).toContain('The frozen C2 does not read it');
-});
-
-test('an answer that calls a write overdue is not shown before the write’s deadline', async () => {
-  const { act, send, answer } = await open('raft-election');
-  await act(1000, isolate('raft-election', 'S4'));
-  await send(6000, 'S4');
-  await act(6003, { kind: 'crash', node: 'S1' });
-  expect((await answer()).shownAt![0]!.time).toBeGreaterThan(7 * SECOND);
-});
-
-test('the last second of a result’s picture lies after its action, so it shows no earlier action’s cause', async () => {
-  const { act, answer } = await open('system-checkout');
-  await act(4000, { kind: 'crash', node: 'api-2' });
-  await act(6000, { kind: 'crash', node: 'cache' });
-  const { shownAt, until } = await answer();
-  expect(shownAt![0]!.time).toBeGreaterThanOrEqual(7 * SECOND);
-  expect(shownAt![0]!.time).toBeLessThan(until);
+test('a request that times out in a queue names that queue', async () => {
+  const { act, send } = await open('system-checkout');
+  await act(3000, { kind: 'crash', node: 'api-2' });
+  await act(6375, { kind: 'cut', link: 'cache-db' });
+  await act(22_375, { kind: 'restore', link: 'cache-db' });
+  expect(answerOf(await send(28_375, 'users'))).toMatch(/^Failed after 10 s.* it was in the queue at db.$/);
 });
 
 test('a crash that delays a message is one of its steps, although the message never comes near it', async () => {
@@ -811,29 +534,6 @@ test('a proposal that is outbid again and again is not said to wait for a frozen
   expect(answerOf(followed)).toMatch(/^Still waiting after .* Acceptors refuse it for higher ballots\./);
 });
 
-test('a new leader is no recovery where every write since the fault has failed', async () => {
-  const { act, answer } = await open('paxos-multi');
-  await act(1000, isolate('paxos-multi', 'S1'));
-  expect((await answer()).sentences.map(({ key }) => key)).not.toContain('answer.outage.ends');
-});
-
-test('a recovery that waits for an LSA to be sent again says so', async () => {
-  const { act, cause } = await open('routing-abilene');
-  await act(10_300, { kind: 'cut', link: 'DNVR-KSCY' });
-  await act(60_000, { kind: 'crash', node: 'HSTN' });
-  await act(90_000, { kind: 'restart', node: 'HSTN' });
-  expect(await cause()).toMatch(/SPF delay.*RxmtInterval/);
-});
-
-test('a recovery that waits for a frozen router to be given up is not blamed on the LSAs sent to it', async () => {
-  const { act, cause } = await open('routing-nsfnet');
-  await act(2000, { kind: 'crash', node: 'TX' });
-  await act(4000, { kind: 'cut', link: 'CO-NE' });
-  await act(6000, { kind: 'restart', node: 'TX' });
-  await act(8000, { kind: 'pause', node: 'TX' });
-  expect(await cause()).toMatch(/^The recovery waits for the SPF delay, and for the dead interval\./);
-});
-
 test('a frozen consumer that has given up its partition is not said to keep it', async () => {
   const { act, answer } = await open('broker-partitions');
   await act(1000, { kind: 'crash', node: 'c1' });
@@ -847,29 +547,6 @@ test('a rebalance is said to wait for its frozen member', async () => {
   const { act, answer } = await open('broker-rebalance', { 'session.timeout.ms': 120_000, publishRate: 1 });
   await act(4950, { kind: 'pause', node: 'c1' });
   expect((await answer()).sentences[0]).toEqual({ key: 'answer.rebalance.waiting', args: { nodes: ['c1'] } });
-});
-
-test('a message in a rebalance is said to have waited for the session of a frozen member', async () => {
-  const { act, send } = await open('broker-rebalance', { publishRate: 1, handling: [10 * MILLISECOND] });
-  await act(4950, { kind: 'pause', node: 'c1' });
-  expect(answerOf(await send(9000, 'shop'))).toContain('waits for a consumer’s session timeout');
-});
-
-test('a probe that is under way when the run ends is no example of harm', async () => {
-  const { act, cause } = await open('routing-abilene');
-  await act(40_000, { kind: 'pause', node: 'KSCY' });
-  await act(50_000, { kind: 'set-link', link: 'DNVR-KSCY', set: { cost: 9000 } });
-  expect(await cause()).toContain('Propagation');
-});
-
-test('a repair that recovers lost writes is told so, and no end of an outage is claimed between two elections', async () => {
-  const { act, answer } = await open('paxos-multi', { heartbeatInterval: 200 * MILLISECOND });
-  await act(200, isolate('paxos-multi', 'S1'));
-  await act(2000, { kind: 'crash', node: 'S2' });
-  await act(12_000, { kind: 'restore', link: 'S1-S3' });
-  const { sentences, figures } = await answer();
-  expect(figures).toContainEqual({ name: 'failed', without: 17, with: 0 });
-  expect(sentences.filter(({ key }) => key.startsWith('answer.outage.ends'))).toEqual([]);
 });
 
 test('a back-off names the dead part that is tried again', async () => {

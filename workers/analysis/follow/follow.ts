@@ -1,7 +1,7 @@
-/** Follows one unit of work by replay: its steps, its fate with the reason, and where its time went. */
+/** Follows one unit of work by replay: its steps, its outcome, and where its time went. */
 import type { Followed, FollowQuery } from '../../core/contract/follow.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import { listHit, type AddressedIntervention } from '../../core/model/intervention.ts';
+import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { EventPlace } from '../../core/model/presentation/answer.ts';
 import type { FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import type { InEachLanguage } from '../../core/model/presentation/language.ts';
@@ -9,26 +9,14 @@ import type { UnitTrace, Tracer } from '../../core/model/presentation/tracer.ts'
 import { isSameAction } from '../../core/model/same-action.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { isNamed, REFUSED } from '../../core/model/work/account.ts';
-import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
-import { happeningsOf, namesAny } from '../key-steps/happenings.ts';
+import { happeningsOf } from '../key-steps/happenings.ts';
 import { fillIn, namesIn } from '../key-steps/wording.ts';
-import { isFault, listFaults, narrowFault, type WordedFact } from './faults.ts';
-import {
-  explainDone,
-  explainFailure,
-  explainRetries,
-  listChecks,
-  listObstacles,
-  nodesOf,
-  type FateReason,
-  type UnitStory,
-} from './reasons.ts';
+import { describeDelay, describeLast, describeRetries, listChecks, type FateReason } from './reasons.ts';
 import { facts, verdicts } from './sentences.ts';
 import { findCriticalPath, listSpans } from './spans.ts';
-import { listSteps, makeStep } from './steps.ts';
-import { tellTimers } from './timers.ts';
+import { isStep, listSteps, makeStep } from './steps.ts';
 import { Trail } from './trail.ts';
 import {
   countsInFigures,
@@ -49,8 +37,6 @@ import { formatDelay } from '../runs/effect/words.ts';
 
 type Run = TracedRun & {
   readonly wording: FamilySteps;
-  readonly isAboutDelay: boolean;
-  readonly suspects: readonly string[] | undefined;
   readonly earlier: readonly AddressedIntervention[];
 };
 
@@ -100,67 +86,16 @@ function* readTrail(run: Run, fate: Fate, sent: AddressedIntervention | undefine
   return { trail, kernel };
 }
 
-/** The timers that a unit has waited for, or else those that the recovery from its loss has. */
-function* findTimers({ tape, wording }: Run, fate: Fate, trail: Trail, spans: Followed['spans']) {
-  const { since, time, how } = fate;
-  const last = trail.visits.at(-1)?.event.time ?? time;
-  if (how !== 'done') return last > time ? yield* tellTimers(tape, { from: time, to: last }, wording) : null;
-  // A unit that has mostly waited for a timer of its own has not waited for those of others.
-  const waitsForOwnTimer = spans.some(({ timer, duration }) => timer && 2 * duration >= delayOf(fate));
-  return waitsForOwnTimer ? null : yield* tellTimers(tape, { from: since, to: time }, wording);
-}
-
 function chooseVerdict({ key, how, receivers }: Fate, { trace }: Trail) {
   if (receivers) return verdicts.partly;
   if (key === REFUSED) return how === 'failed' ? verdicts.refused : verdicts.unstarted;
   return trace.verdict?.(how === 'done') ?? verdicts[how];
 }
 
-function explainByState({ isAboutDelay }: Run, { trace }: Trail, { worldView }: Kernel, isDone: boolean) {
-  return isAboutDelay && isDone ? null : trace.explain?.(worldView, isDone);
-}
-
 /** The reason for a message that waits in a queue without a consumer, which it would do whatever has failed. */
 function explainNoConsumer({ tape: { head, setup } }: Run, { account, group, how }: Fate): FateReason[] | null {
   const isUnread = head.folds.accounts(head.world)[account]?.account.headline.isUnread?.(setup.scenario, group);
   return how === 'waiting' && isNamed(group) && isUnread ? [{ says: facts.noConsumer, args: {} }] : null;
-}
-
-/** The faults on a unit's way at its start; none for a quick unit, unless the question is about its delay. */
-function* listFaultsAtStart({ tape, isAboutDelay }: Run, fate: Fate, trail: Trail) {
-  if (delayOf(fate) < DEADLINE_MIN && !isAboutDelay) return [];
-  const start = yield* tape.kernelAt(trail.visits[0]?.event.event ?? 0);
-  return start ? listFaults(start, nodesOf(trail)) : [];
-}
-
-/** Of the faults at a unit's start, those of the suspects, or else those that end before it does. */
-function chooseFaults({ suspects }: Run, atStart: readonly WordedFact[], lasting: readonly WordedFact[]): WordedFact[] {
-  if (!suspects) return atStart.filter((fault) => !lasting.some((other) => isSameJson(fault, other)));
-  return atStart.flatMap((fault) => narrowFault(fault, suspects));
-}
-
-/** Whether the reasons name a node or link that has failed, and no suspect. */
-function blamesOtherFault(reasons: readonly FateReason[], suspects: readonly string[], kernel: Kernel): boolean {
-  const failed = listFaults(kernel, kernel.worldView.nodes).flatMap(({ args }) => Object.values(args).flat());
-  const names = (ids: readonly unknown[]): boolean => reasons.some((reason) => namesAny(reason, ids));
-  return suspects.length > 0 && names(failed) && !names(suspects);
-}
-
-/** An example names the faults of its suspects, or else the earlier ones. If it meets only another, it has no reasons. */
-function withoutOtherFaults({ isAboutDelay, suspects, earlier }: Run, reasons: readonly FateReason[], kernel: Kernel) {
-  if (!isAboutDelay) return reasons;
-  const blamed = suspects ?? earlier.flatMap((each) => listHit(each.do));
-  const own = reasons.flatMap<FateReason>((reason) => (isFault(reason) ? narrowFault(reason, blamed) : reason));
-  const told = own.length > 0 ? own : reasons;
-  if (blamesOtherFault(told, suspects ?? [], kernel)) return [];
-  return told.filter((reason) => !('says' in reason && reason.says === facts.stuck) || namesAny(reason, blamed));
-}
-
-/** The reason "no leader" for a unit that is not done. None of the client's single tries would show it. */
-function* explainByLeader({ tape }: Run, { how, time }: Fate): Pausable<FateReason[]> {
-  if (how === 'done') return [];
-  const { folds, world } = yield* kernelBefore(tape, time);
-  return folds.report(world, time)?.lacking === 'leader' ? [{ says: facts.leaderless, args: {} }] : [];
 }
 
 /** Tells how long a user's request waited before its node took it up, which is not part of its delay. */
@@ -175,26 +110,15 @@ function placeAnswer(steps: Followed['steps'], end: EventPlace): Followed['answe
   return told ? { ...(end.event > told.event ? end : told), run: null } : null;
 }
 
-function* explainFate(
-  run: Run,
-  fate: Fate,
-  kernel: Kernel,
-  { trail, path, spans }: Pick<UnitStory, 'trail' | 'path' | 'spans'>,
-) {
-  const { key, how } = fate;
-  const loss = listChecks(trail).find(({ args }) => findLostKey(run, args['invariant'], args) === key);
-  const reasonsFromState = explainNoConsumer(run, fate) ?? explainByState(run, trail, kernel, how === 'done');
-  const atStart = yield* listFaultsAtStart(run, fate, trail);
-  const faults = chooseFaults(run, atStart, listFaults(kernel, nodesOf(trail)));
-  const story = { trail, path, spans, faults, isAboutDelay: run.isAboutDelay, suspects: run.suspects ?? [] };
-  const reasonsFromTrail = how === 'done' ? explainDone(story, loss) : explainFailure(story, kernel, how === 'failed');
+function describeOutcome(run: Run, fate: Fate, { worldView }: Kernel, trail: Trail, spans: Followed['spans']) {
+  const isDone = fate.how === 'done';
+  const checks = listChecks(trail);
+  const loss = checks.find(({ args }) => findLostKey(run, args['invariant'], args) === fate.key);
   const verdict = loss ? verdicts.lost : chooseVerdict(fate, trail);
-  // Timers that merely ran meanwhile say nothing about a unit that nothing has held up.
-  const isHeldUp = atStart.length + listObstacles(trail.visits, trail).length > 0;
-  const timers = reasonsFromState || loss || !isHeldUp ? null : yield* findTimers(run, fate, trail, spans);
-  const leaderless = yield* explainByLeader(run, fate);
-  const own = reasonsFromState ?? withoutOtherFaults(run, reasonsFromTrail, kernel);
-  return { verdict, reasons: [own, leaderless, timers ?? []].flat() };
+  const fromState = explainNoConsumer(run, fate) ?? trail.trace.explain?.(worldView, isDone);
+  if (fromState) return { verdict, reasons: [fromState].flat() };
+  if (isDone) return { verdict, reasons: loss ? [loss] : [...checks.slice(-1), ...describeDelay(spans)] };
+  return { verdict, reasons: describeLast(trail, fate, (event) => isStep(event, run.wording)) };
 }
 
 function* followFate(run: Run, counted: Fate | undefined, sent?: AddressedIntervention): Pausable<Followed | null> {
@@ -209,7 +133,7 @@ function* followFate(run: Run, counted: Fate | undefined, sent?: AddressedInterv
   const path = findCriticalPath(trail, fate);
   const spans = listSpans(path, fate, (node) => names.get(node) ?? '–');
   const steps = listSteps(trail, path, setup, run.wording);
-  const { verdict, reasons } = yield* explainFate(run, fate, kernel, { trail, path, spans });
+  const { verdict, reasons } = describeOutcome(run, fate, kernel, trail, spans);
   const textOf = (reason: FateReason | InEachLanguage) => {
     if ('en' in reason) return reason;
     if ('says' in reason) return fillIn(reason.says, [reason], topology);
@@ -218,7 +142,7 @@ function* followFate(run: Run, counted: Fate | undefined, sent?: AddressedInterv
     return (step ?? makeStep([reason], setup, run.wording)).sentence;
   };
   // Alone, the number of retries would read as the reason.
-  const retries = reasons.length > 0 ? explainRetries(trail) : [];
+  const retries = reasons.length > 0 ? describeRetries(trail) : [];
   const texts = [...reasons, ...retries, ...explainStart(fate, sent)].map(textOf);
   const isTimed = verdict === verdicts.partly || verdict.en.includes('{delay}');
   const event = (how === 'waiting' ? null : fate.event) ?? (isTimed ? yield* run.tape.locate(fate.time) : -1);
@@ -228,8 +152,7 @@ function* followFate(run: Run, counted: Fate | undefined, sent?: AddressedInterv
     outcome: how,
     delay: delayOf(fate),
     verdict: fillIn(verdict, [{ args: { ...fate.receivers, delay: formatDelay(delayOf(fate)) } }], topology),
-    // The first and the last copy of a message may meet the same obstacle.
-    reasons: texts.filter((text, at) => !isSameJson(text, texts[at - 1] ?? null)),
+    reasons: texts,
     spans,
     isTimed,
     steps,
@@ -313,9 +236,7 @@ export function* follow(
   until: Nanoseconds,
   earlier = tape.setup.scenario.interventions,
 ): Pausable<Followed | null> {
-  const isAboutDelay = 'suspects' in query;
-  const suspects = isAboutDelay ? query.suspects : undefined;
-  const run = { tape, wording, until, earlier, tracers: wording.tracers ?? {}, isAboutDelay, suspects };
+  const run = { tape, wording, until, earlier, tracers: wording.tracers ?? {} };
   if (!tracerOf(run, findRequestAccount(tape))) return null;
   if ('sent' in query) return yield* followSent(run, query.sent);
   if ('packet' in query) return yield* followFate(run, yield* findCarried(run, query.packet, query.event));

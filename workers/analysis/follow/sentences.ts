@@ -64,22 +64,10 @@ export const facts = {
   'queue-then': { en: 'When it failed, it was in the queue at {node}.', zh: '失败时它还在 {node} 排队。' },
   'work-then': { en: 'When it failed, {node} was still working on it.', zh: '失败时 {node} 还在处理它。' },
   held: { en: 'It has not got from {node} to {to}.', zh: '它从 {node} 发出后，还没到达 {to}。' },
-  stuck: {
-    en: 'It has not got from {node} to {to}: the link {link} is cut.',
-    zh: '它从 {node} 发出后，还没到达 {to}：链路 {link} 已断开。',
-  },
-  unsent: { en: 'It has not left {node}.', zh: '它还没有离开 {node}。' },
-  awaited: { en: '{node} has to wait for the slower answer of {from}.', zh: '{node} 只好等 {from} 较慢的答复。' },
   before: {
     en: 'Before that, it waited {time} until {node} could send it.',
     zh: '在此之前，它等了 {time}，{node} 才能发出它。',
   },
   retries: { en: 'Its retry count is {count}.', zh: '它一共重试了 {count} 次。' },
-  first: { en: 'At first:', zh: '起初：' },
-  start: { en: 'When it was sent:', zh: '它发出时：' },
-  down: { en: '{node} {node:is|are} down.', zh: '{node} 已宕机。' },
-  paused: { en: '{node} {node:is|are} frozen.', zh: '{node} 已暂停。' },
-  leaderless: { en: 'Meanwhile no leader has a majority.', zh: '其间没有领导者得到多数派支持。' },
   noConsumer: { en: 'It stays in a queue that has no consumer.', zh: '它留在一个没有消费者的队列里。' },
-  cut: { en: 'The {link:link|links} {link} {link:is|are} cut.', zh: '链路 {link} 已断开。' },
 };

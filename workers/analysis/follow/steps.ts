@@ -30,6 +30,8 @@ function findWording(happening: Happening, { tracers = {}, sentences = {} }: Fam
   return says ? { says } : null;
 }
 
+export const isStep = (happening: Happening, wording: FamilySteps): boolean => findWording(happening, wording) !== null;
+
 export function makeStep(members: Group, setup: Setup, wording: FamilySteps): KeyStep {
   const [{ key, event }] = members;
   const words = findWording(members[0], wording) ?? {};

@@ -61,7 +61,7 @@ function judgeOpen(kernel: Kernel, time: Nanoseconds): Fate[] {
 }
 
 /** The last fate of each unit that ends in a replay. */
-export class Fates {
+class Fates {
   readonly kernel: Kernel;
   readonly ended = new Map<string, Fate>();
   /** The fates that the accounts have reported since the last `take`. */
@@ -86,20 +86,6 @@ export class Fates {
       else if (this.ended.get(idOf(fate))?.how === 'failed') this.ended.delete(idOf(fate));
     }
     return news;
-  }
-
-  /**
-   * All work that has begun before a time, with its fate by then: the replay may have gone further.
-   * @param endpoint only the clients' requests to this one, which counts each as a unit of its own from the same time
-   */
-  list(until: Nanoseconds, endpoint?: string): Fate[] {
-    const isWork = countsAsWork(this.kernel);
-    this.take(null, (fate) => isWork(fate) || fate.group === endpoint);
-    const all = [...this.ended.values(), ...judgeOpen(this.kernel, until)];
-    const starts = new Set(all.flatMap(({ group, since }) => (group === endpoint ? since : [])));
-    return all
-      .filter((fate) => isWork(fate) && fate.since < until && (!endpoint || starts.has(fate.since)))
-      .map((fate) => (fate.time > until ? { ...fate, how: 'waiting', time: until, event: null } : fate));
   }
 }
 

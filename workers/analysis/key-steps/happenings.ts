@@ -19,18 +19,6 @@ export type Happening = {
   readonly event: TapeEvent;
 };
 
-export const isLostToFault = ({ key }: Happening): boolean =>
-  ['lost.cut', 'lost.receiver-down', 'lost.paused'].includes(key);
-
-export const namesAny = ({ args }: Pick<Happening, 'args'>, ids: readonly unknown[]): boolean =>
-  Object.values(args)
-    .flat()
-    .some((id) => ids.includes(id));
-
-/** Whether a packet is lost to the fault of one of these nodes or links. */
-export const isLostAt = (happening: Happening, places: readonly unknown[]): boolean =>
-  isLostToFault(happening) && places.includes(happening.args[happening.key === 'lost.cut' ? 'link' : 'node']);
-
 /** The smaller side, if these links were all that joined two halves of the network, and those are not two single nodes. */
 function sideCutOff(cut: readonly LinkId[], { links }: World): NodeId[] | null {
   const present = links.filter(({ removed }) => !removed);
@@ -130,16 +118,4 @@ export function happeningsOf(event: TapeEvent, { world }: Kernel, notes?: readon
     }
   }
   return found;
-}
-
-/** @returns a function that is given each event, and tells whether it only cuts links that are cut already */
-export function watchCuts(world: World): (event: TapeEvent) => boolean {
-  const countCuts = (): number => world.links.flatMap(({ cut }) => cut.filter((place) => place !== null)).length;
-  let count = countCuts();
-  return ({ input }) => {
-    if (input.kind !== 'intervention') return false;
-    const before = count;
-    count = countCuts();
-    return count === before && ['cut', 'partition'].includes(input.intervention.do.kind);
-  };
 }

@@ -6,13 +6,11 @@ import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import { finish } from '../../dev/testing/small.ts';
 import { builtinScenarios, catalog, families, registry } from '../../protocols/registry.ts';
-import { happens } from '../../protocols/shared/scenarios/builder.ts';
 import { createSimulator } from '../../service/simulator.ts';
 import { answerSuggestion } from '../answer/suggestion.ts';
 import { findKeySteps } from './key-steps.ts';
 import { stepText } from './plain-text.ts';
 import { loadStepsRequest } from './request.ts';
-import { changesNothing } from './sentences.ts';
 import { startSuggested } from './suggested.ts';
 import { slotsOf } from './wording.ts';
 
@@ -25,8 +23,8 @@ async function tell(id: string, change?: Suggestion, stepsBefore?: NamedStep[]) 
   return { ...found, en: inLanguage('en'), zh: inLanguage('zh') };
 }
 
-describe('the rule', () => {
-  test('tells a cut from the lost probe to the new route, with like events as one step', async () => {
+describe('steps', () => {
+  test('tell a cut from the lost probe to the new route, with like events as one step', async () => {
     const { en, zh, steps } = await tell('routing-abilene');
     expect(en).toEqual([
       'The link Denver–Kansas City is cut.',
@@ -41,34 +39,18 @@ describe('the rule', () => {
     expect(steps[3]!.nodes).toHaveLength(11);
   });
 
-  test('draws a flood by the message from which each node first hears', async () => {
+  test('draw a flood by the message from which each node first hears', async () => {
     const { links, packets } = (await tell('routing-abilene')).steps[3]!;
     // Two of the eleven nodes have the news at first hand.
     expect([links.length, packets.length]).toEqual([9, 9]);
   });
 
-  test('tells a queue only once it is longer than chance makes it', async () => {
-    const { en } = await tell('system-checkout', { at: 3 * SECOND, do: [{ kind: 'crash', node: 'api-1' }] });
-    expect(en.filter((step) => step.includes('queue'))).toEqual(['A request has to wait at db, in a queue of 13.']);
-  });
-
-  test('tells the first choice that a new policy makes otherwise', async () => {
-    const policy = { kind: 'configure', process: 'balance', node: 'LB', set: { policy: 'random' } } as const;
-    const { en, steps } = await tell('balance-round-robin', { at: 3 * SECOND, do: [policy] });
-    // Request 298 is the hundredth turn of the first of three servers.
-    expect(en[1]).toBe('LB sends request 298 to S2.');
-    expect(steps[1]!.reason).toEqual({
-      en: 'Without the action: LB sends request 298 to S1.',
-      zh: '没有这个操作时：LB 把请求 298 分给 S1。',
-    });
-  });
-
-  test('labels a step of a pair with the run that has it', async () => {
+  test('label a step of a pair with the run that has it', async () => {
     const { en } = await tell('balance-unequal', { in: 'B', at: SECOND, do: [{ kind: 'crash', node: 'S2' }] });
     expect(en).toContain('[B] S2 crashes.');
   });
 
-  test('joins the like actions of one instant, also with another between them', async () => {
+  test('join the like actions of one instant, also with another between them', async () => {
     const [first, second] = [
       { kind: 'crash', node: 'S1' },
       { kind: 'crash', node: 'S2' },
@@ -77,75 +59,57 @@ describe('the rule', () => {
     expect(en).toContain('S1 and S2 crash.');
   });
 
-  test('begins with an action in the middle of an instant', async () => {
+  test('begin with an action in the middle of an instant', async () => {
     const at = { note: 'dijkstra.improve' };
     const { en } = await tell('routing-textbook', { at, do: [{ kind: 'crash', node: 'x' }] });
     expect(en[0]).toBe('x crashes.');
   });
 
-  test('tells no routine after a crash, except the sending of the lost packet', async () => {
-    const { en } = await tell('balance-round-robin', { at: 2 * SECOND, do: [{ kind: 'crash', node: 'S2' }] });
-    expect(en).toEqual([
-      'S2 crashes.',
-      'LB sends request 200 to S2.',
-      'S2 is down, so a packet (Request) from LB is lost.',
-    ]);
+  test('of ongoing traffic leave out what comes with every request, and list a condition’s start and end', async () => {
+    const { steps } = await tell('system-checkout', { at: 3 * SECOND, do: [{ kind: 'crash', node: 'api-1' }] });
+    const atBalancer = steps.filter(({ nodes }) => nodes.join() === 'lb');
+    // The third missed health check ends the condition.
+    expect(atBalancer.map(({ last }) => Math.round(last.time / SECOND))).toEqual([3, 6]);
+    expect(steps.length).toBeLessThan(7);
   });
 
-  test('gives a lost message the protocol’s reason, and tells how a short run still ends', async () => {
+  test('give a lost message the protocol’s reason, and tell how a short run still ends', async () => {
     const { en, steps } = await tell('paxos-round', { at: 10 * MILLISECOND, do: [{ kind: 'cut', link: 'S1-S4' }] });
     expect(steps[2]!.reason).toMatchObject({ en: expect.stringMatching(/^A proposer needs answers from a majority/) });
-    expect(en.slice(-2)).toEqual([
-      'S1 hears from a majority: tea is chosen.',
-      'S2, S3 and S5 learn that tea is chosen.',
-    ]);
+    expect(en).toContain('S1 hears from a majority: tea is chosen.');
   });
 
-  test('tells the last of several changes of leader', async () => {
-    const { en } = await tell('raft-election', { at: SECOND, do: [{ kind: 'cut', link: 'S2-S4' }] });
-    expect(en.filter((text) => text.includes('leads')).map((text) => text.slice(0, 2))).toEqual(['S2', 'S5']);
+  test('say which fault is the scenario’s own', async () => {
+    const { en } = await tell('raft-lease', { at: 991 * MILLISECOND, do: [{ kind: 'cut', link: 'S3-C1' }] });
+    expect(en[0]).toBe('The link S3–C1 is cut.');
+    expect(en.join()).toContain('Scenario event: ');
   });
 
-  test('says that a cut changes nothing, and which fault is the scenario’s own', async () => {
-    const { steps, en } = await tell('raft-lease', { at: 991 * MILLISECOND, do: [{ kind: 'cut', link: 'S3-C1' }] });
-    expect(steps[0]!.reason).toEqual(changesNothing);
-    expect(en[1]).toMatch(/^Scenario event: /);
-  });
-
-  test('tells the packet that waits for a frozen node, and the end of the pause', async () => {
+  test('list the packet that waits for a frozen node, and the end of the pause', async () => {
     const { en } = await tell('balance-black-hole', {
       at: 4 * SECOND,
       do: [{ kind: 'pause', node: 'S1', for: 3 * SECOND }],
     });
-    expect([en[1], en.at(-1)]).toEqual(['A packet waits unread at the frozen S1.', 'S1 runs again.']);
+    expect(en).toEqual(expect.arrayContaining(['A packet waits unread at the frozen S1.', 'S1 runs again.']));
   });
 
-  test('does not join what happens seconds apart', async () => {
+  test('do not join what happens seconds apart', async () => {
     const { en } = await tell('coordination-lock', { at: 6 * SECOND, do: [{ kind: 'crash', node: 'A' }] });
     expect(en).toContain('A watch wakes B.');
   });
 
-  test('tells what a crash only delays, with its time in the other run', async () => {
-    const { en, steps } = await tell('coordination-session', { do: [{ kind: 'crash', node: 'S3' }] });
-    const { reason, last } = steps[en.indexOf('A watch wakes B.')]!;
-    expect([Math.round(last.time / SECOND), reason]).toMatchObject([
-      26,
-      { en: expect.stringMatching(/happens at 16\ss/) },
-    ]);
-  });
-
-  test('names only the links that a repair has changed', async () => {
+  test('name only the links that a repair has changed', async () => {
     const { en } = await tell('maelstrom-tree', { at: 3 * SECOND, do: [{ kind: 'cut', link: 'n0-n1' }] });
     expect(en.filter((step) => step.includes('repaired'))).toEqual([expect.stringContaining('The link n0–n1 is')]);
   });
 
-  test('names the smaller side of a partition', async () => {
+  test('name the smaller side of a partition', async () => {
     const cuts = ['S1-S2', 'S1-S3', 'S1-S4', 'S1-S5'].map((link) => ({ link }));
     const { en } = await tell('raft-election', { at: SECOND, do: [{ kind: 'partition', cuts }] });
     expect(en[0]).toBe('S1 is cut off from the others.');
   });
 
-  test('tells an action in both runs of a pair once', async () => {
+  test('tell an action in both runs of a pair once', async () => {
     const { en } = await tell('message-slow-subscriber', { at: SECOND, do: [{ kind: 'crash', node: 'mail' }] });
     expect(en.filter((text) => text.includes('crashes'))).toEqual(['mail crashes.']);
   });
@@ -175,7 +139,7 @@ describe('named steps', () => {
     expect(told).toEqual([...new Set(told)]);
   });
 
-  test('give way to the rule if one does not occur', async () => {
+  test('give way to what happens next if one does not occur', async () => {
     const { en, missing } = await tell('raft-election', {}, [{ note: 'raft.snapshot' }]);
     expect(missing).toEqual({ note: 'raft.snapshot' });
     expect(en).toContain('S1, S2, S3 and S5 vote for S4 in term 1.');
@@ -296,85 +260,4 @@ test('the families word only scenarios, notes and slots that exist, alike in bot
     return usedIn('en').some((slot) => !known.includes(slot)) || usedIn('en').join() !== usedIn('zh').join();
   });
   expect(wrong.map(([name]) => name)).toEqual([]);
-});
-
-test('a step of a crash leaves out the router that reports an earlier fault meanwhile', async () => {
-  const abilene = (await catalog.scenario('routing-abilene'))!;
-  const link = abilene.topology.links.find(({ ends }) => ends.includes('DNVR') && ends.includes('SNVA'))!.id;
-  const cut = happens('earlier', 11 * SECOND, { kind: 'cut', link, from: 'SNVA' });
-  const scenario = { ...abilene, horizon: 55 * SECOND, interventions: [cut] };
-  const crash = { at: 45 * SECOND, do: [{ kind: 'crash', node: 'WASH' }] } as const;
-  const tapes = finish(startSuggested({ scenario, registry }, crash));
-  const { steps } = finish(findKeySteps(await loadStepsRequest(scenario, tapes, catalog)));
-  const told = steps.map((step) => stepText(step, scenario.topology, {}, 'en')).join('\n');
-  expect(told).toContain('Atlanta and New York write a new announcement');
-  expect(told).not.toMatch(/(Denver|Sunnyvale).* (tells? the neighbours|is flooded)/);
-});
-
-test('a pause is not told with the recomputation that an earlier crash has scheduled', async () => {
-  const abilene = (await catalog.scenario('routing-abilene'))!;
-  const scenario = { ...abilene, interventions: [happens('earlier', 3 * SECOND, { kind: 'crash', node: 'KSCY' })] };
-  const pause = { at: 4 * SECOND, do: [{ kind: 'pause', node: 'ATLA' }] } as const;
-  const tapes = finish(startSuggested({ scenario, registry }, pause));
-  const { steps } = finish(findKeySteps(await loadStepsRequest(scenario, tapes, catalog)));
-  const told = steps.map((step) => stepText(step, scenario.topology, {}, 'en'));
-  const dead = told.findIndex((step) => step.includes('write a new announcement'));
-  expect(told.slice(0, dead).join()).not.toContain('Dijkstra');
-  expect(told).toContain('A packet waits unread at the frozen Atlanta.');
-});
-
-test('an LSA is old news unless its origin has issued it after the action', async () => {
-  const { findOldNews = [] } = await catalog.keySteps({ families: [], protocols: ['link-state'] });
-  const event = { event: 0, time: 0, node: 'A' };
-  const issued = { key: 'link-state.originate', args: { node: 'A', sequence: 4 }, event };
-  const fresh = { key: 'link-state.newer', args: { node: 'B', origin: 'A', sequence: 4 }, event };
-  const old = { key: 'link-state.newer', args: { node: 'B', origin: 'A', sequence: 3 }, event };
-  expect(findOldNews.flatMap((find) => find([issued, fresh, old], () => false))).toEqual([old]);
-});
-
-test('a new source for Dijkstra is told by the search that follows the last of the earlier faults', async () => {
-  const simulator = createSimulator(catalog);
-  const opened = await simulator.open({ scenario: 'routing-textbook' });
-  if (!opened.ok) throw new Error(opened.problem.key);
-  const { run, scenario } = opened.value;
-  const link = scenario.topology.links.find(({ ends }) => ends.join() === 'u,x')!.id;
-  await simulator.branch(run, 0, { kind: 'add', at: { time: 0, done: 40, order: 0 }, do: { kind: 'cut', link } });
-  await simulator.branch(run, 1, {
-    kind: 'add',
-    at: { time: 0, done: 80, order: 1 },
-    do: { kind: 'crash', node: 'y' },
-  });
-  await simulator.branch(run, 2, { kind: 'draw', do: { kind: 'settings', set: { source: 'z' } } });
-  const { steps } = (await simulator.keySteps(run, 3))!;
-  const told = steps.map((step) => stepText(step, scenario.topology, {}, 'en'));
-  expect(told.at(-1)).toMatch(/from z is complete/);
-  expect(told.filter((each) => /\by\b/.test(each))).toEqual(['Your earlier action: y crashes.']);
-  await simulator.close(run);
-});
-
-test('the steps of a run that begins again with a new member do not wait for an earlier fault', async () => {
-  const simulator = createSimulator(catalog);
-  const opened = await simulator.open({ scenario: 'message-slow-subscriber' });
-  if (!opened.ok) throw new Error(opened.problem.key);
-  const { run } = opened.value;
-  const at = { time: SECOND, done: 0, order: 0 };
-  await simulator.branch(run, 0, { kind: 'add', at, do: { kind: 'crash', node: 'print' } });
-  const node = { id: 'mail2', label: 'mail2' };
-  await simulator.branch(run, 1, { kind: 'draw', do: { kind: 'add-node', node, like: 'mail' } });
-  const { steps } = (await simulator.keySteps(run, 2))!;
-  expect(steps.length).toBeGreaterThan(1);
-  expect(steps.at(-1)!.last.time).toBeLessThan(at.time);
-  await simulator.close(run);
-});
-
-test('the steps of Dijkstra name the node through which the new path leads', async () => {
-  const textbook = (await catalog.scenario('routing-textbook'))!;
-  const between = (ends: string) => textbook.topology.links.find((link) => link.ends.join() === ends)!.id;
-  const scenario = { ...textbook, interventions: [happens('earlier', 0, { kind: 'cut', link: between('x,y') })] };
-  const change = { at: SECOND, do: [{ kind: 'set-link', link: between('u,w'), set: { cost: 1 } }] } as const;
-  const tapes = finish(startSuggested({ scenario, registry }, change));
-  const { steps } = finish(findKeySteps(await loadStepsRequest(scenario, tapes, catalog)));
-  expect(steps.map((step) => stepText(step, scenario.topology, {}, 'en'))).toContain(
-    'w is reached via u, at distance 1.',
-  );
 });

@@ -1,14 +1,15 @@
-/** Finds the key steps of a run, or of two runs side by side: those that the scenario names, or else by the rule. */
+/** Finds the key steps of a run, or of two runs side by side: those that the scenario names, or else what happens next. */
 import type { KeyStep, KeySteps } from '../../core/contract/key-steps.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import { listAnswerSlots } from '../../core/model/presentation/answer.ts';
-import { KEY_STEPS_MAX, type NamedStep } from '../../core/model/presentation/key-steps.ts';
+import { KEY_STEPS_MAX, type FamilySteps, type NamedStep } from '../../core/model/presentation/key-steps.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import { answerLimit, changesRun, type Suggestion } from '../../core/model/presentation/suggestion.ts';
 import { isSameAction } from '../../core/model/same-action.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
+import type { NodeId } from '../../core/model/topology.ts';
 import { firstDifference, type Pausable, type Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { lookUp } from '../../core/util/names.ts';
@@ -16,13 +17,12 @@ import { dropsSuggested, findParting, findSuggested, listShared, withSettings } 
 import { countsFromAction, suggestionIn } from '../answer/suggestion.ts';
 import { runToMoment } from '../runs/moments.ts';
 import { BEGINNING, kernelOf } from '../runs/run.ts';
-import type { ChangedMembers } from './changed-members.ts';
 import { findNamed } from './named.ts';
-import type { Action } from './reading.ts';
-import { findByRule, type StepsContext } from './rule.ts';
 import { startsAgain } from './sentences.ts';
+import { findNextSteps, type StepsStart } from './what-next.ts';
 
-export type StepsRequest = StepsContext & {
+export type StepsRequest = {
+  readonly wording: FamilySteps;
   /** One run, or A and B. */
   readonly tapes: readonly Tape[];
   /** The scenario as its author wrote it. */
@@ -30,7 +30,11 @@ export type StepsRequest = StepsContext & {
   /** The interventions of each run before its last action. Default: all but the latest that the scenario lacks. */
   readonly before?: readonly (readonly AddressedIntervention[] | undefined)[];
   /** Each run before that action, if it edited the design. */
-  readonly unedited?: readonly Tape[] | undefined;
+  readonly unedited?: readonly Setup[] | undefined;
+  /** The members with which that edit has begun the run again. */
+  readonly added?: readonly NodeId[];
+  /** The user's only action is a change of settings, which has opened this run. */
+  readonly hasNewSettings?: boolean;
   /** The steps are to tell how B differs from A, whatever the last action of each was. */
   readonly isCompared?: boolean;
 };
@@ -68,42 +72,45 @@ function* listNamed(request: StepsRequest, actedAt: Nanoseconds | undefined) {
   return isSame ? steps : undefined;
 }
 
+const listOthers = (all: readonly AddressedIntervention[], some: readonly AddressedIntervention[]) =>
+  all.filter((each) => !some.some((other) => isSameJson(each, other)));
+
+/** The latest action of each run; null for a run that it has left alone. */
+type Actions = readonly (StepsStart | null)[];
+
 /**
- * The latest action, in each run; undefined if there is none.
+ * Undefined if there is no action.
  * @param areAllOne all the user's actions count as one, as do those of a suggestion
  */
 function findActions(
   { tapes, original, unedited, before = [] }: StepsRequest,
   areAllOne: boolean,
-): Action[] | undefined {
+): Actions | undefined {
   if (unedited && !areAllOne) {
-    return unedited.map((tape, run) => ({
-      at: findParting(tape.setup, tapes[run]!.setup) ?? BEGINNING,
-      without: listShared(tapes[run]!.setup, tape.setup, isSameAction),
-      unedited: tape,
+    return tapes.map(({ setup }, run) => ({
+      at: findParting(unedited[run]!, setup) ?? BEGINNING,
+      own: listOthers(setup.interventions, listShared(setup, unedited[run]!, isSameAction)),
     }));
   }
   const found = tapes.map(({ setup: { interventions, scenario } }, run) => {
-    const scripted = [...original.interventions, ...scenario.interventions];
-    const added = interventions.filter((each) => !scripted.some((other) => isSameJson(each, other)));
+    const added = listOthers(interventions, [...original.interventions, ...scenario.interventions]);
     const latest = areAllOne ? added : added.filter(({ at }) => at.time === added.at(-1)?.at.time);
-    const without = (!areAllOne && before[run]) || interventions.filter((each) => !latest.includes(each));
-    return { at: firstDifference(without, interventions)?.address, without, interventions };
+    const without = (!areAllOne && before[run]) || listOthers(interventions, latest);
+    return { at: firstDifference(without, interventions)?.address, own: listOthers(interventions, without) };
   });
   const time = Math.max(...found.flatMap(({ at }) => at?.time ?? []));
-  if (time < 0) return undefined;
-  // A run that the latest action has left alone is read from the same time, and is its own run without the action.
-  return found.map(({ at, without, interventions }) =>
-    at?.time === time ? { at, without } : { at: { ...BEGINNING, time }, without: interventions },
-  );
+  return time < 0 ? undefined : found.map(({ at, own }) => (at?.time === time ? { at, own } : null));
 }
 
 /** In two runs of one design, the action of each is what the other lacks. Two designs are compared under all actions. */
-function findActionsBetween(request: StepsRequest): Action[] | undefined {
-  const [a, b] = request.tapes.map(({ setup }) => setup) as [Setup, Setup];
-  const at = findParting(a, b);
+function findActionsBetween(request: StepsRequest): Actions | undefined {
+  const setups = request.tapes.map(({ setup }) => setup);
+  const at = findParting(setups[0]!, setups[1]!);
   if (!at) return findActions(request, true);
-  return [listShared(a, b), listShared(b, a)].map((without) => ({ at, without }));
+  return setups.map((setup, run) => {
+    const own = listOthers(setup.interventions, listShared(setup, setups[1 - run]!));
+    return own.length > 0 ? { at, own } : null;
+  });
 }
 
 function inTimeOrder(unordered: readonly KeyStep[], leadsToEnd: boolean): KeySteps {
@@ -113,9 +120,9 @@ function inTimeOrder(unordered: readonly KeyStep[], leadsToEnd: boolean): KeySte
 }
 
 /** An edit has no event, so it gets a first step of its own at the start of the run. */
-function withEditStep(steps: readonly KeyStep[], { added = [], peers = [] }: Partial<ChangedMembers> = {}): KeyStep[] {
+function withEditStep(steps: readonly KeyStep[], added: readonly NodeId[]): KeyStep[] {
   const start = { event: 0, time: 0 };
-  const lit = { nodes: added.length > 0 ? added : peers, links: [], packets: [], labels: [] };
+  const lit = { nodes: added, links: [], packets: [], labels: [] };
   const edit = { run: null, first: start, last: start, ...lit, sentence: startsAgain(added), reason: null };
   return [edit, ...steps];
 }
@@ -139,34 +146,33 @@ function findAnswerLimit({ suggestion, opening }: Scenario, actedAt: Nanoseconds
   return answerLimit(suggestion, start, opening.time);
 }
 
-/** `missing` is a named step that does not occur. The rule has then found the steps. */
+/** `missing` is a named step that does not occur. The steps are then what happens next. */
 export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { readonly missing?: NamedStep }> {
-  const { tapes, original, wording, members, hasNewSettings } = request;
+  const { tapes, original, wording, unedited, added = [], hasNewSettings } = request;
   const { suggestion = {} } = original;
   const isSuggested = areSuggested(request, suggestion);
   const actions = request.isCompared && !isSuggested ? findActionsBetween(request) : findActions(request, isSuggested);
-  const actedAt = actions?.[0]?.at.time;
+  const actedAt = actions?.find((action) => action !== null)?.at.time;
   const from = actedAt ?? tapes[0]!.setup.scenario.opening.time;
   const to = isSuggested ? findAnswerLimit(original, actedAt) : Infinity;
   const answerAt = lookUp(wording.named ?? {}, original.id)?.answerAt;
-  function* byRule(): Pausable<KeySteps> {
-    // Without a run before its action, a run with other members has begun again.
-    const beginsAgain = members && !request.before?.[0];
-    const isEdit = beginsAgain || hasNewSettings || actions?.[0]?.unedited;
-    const stepsMax = isEdit ? KEY_STEPS_MAX - 1 : KEY_STEPS_MAX;
-    const { steps, hasEnded } = yield* beginsAgain
-      ? findByRule(tapes, { from: 0, to }, undefined, request, stepsMax)
-      : findByRule(tapes, { from, to }, actions, request, stepsMax);
+  function* findNext(): Pausable<KeySteps> {
+    const isEdit = hasNewSettings || (unedited !== undefined && !isSuggested);
+    const isActed = isEdit || actions !== undefined;
+    const starts = actions ?? tapes.map(() => ({ at: { ...BEGINNING, time: from }, own: [] }));
+    const most = isEdit ? KEY_STEPS_MAX - 1 : KEY_STEPS_MAX;
+    const { steps, hasEnded } = yield* findNextSteps(tapes, starts, { wording, to, most, isActed });
     // The answer about a run that has ended is about its final state.
-    return inTimeOrder(isEdit ? withEditStep(steps, members) : steps, hasEnded || answerAt === 'end');
+    const found = inTimeOrder(isEdit ? withEditStep(steps, added) : steps, hasEnded || answerAt === 'end');
+    return { ...found, followsAction: isActed };
   }
   const named = yield* listNamed(request, actedAt);
-  if (!named) return yield* byRule();
+  if (!named) return yield* findNext();
   const found: KeyStep[] = [];
   for (const [at, tape] of tapes.entries()) {
     const own = named.filter((step) => (step.in ?? 'A') === 'AB'[at]);
     const { steps, missing } = yield* findNamed(tape, own, from, wording);
-    if (missing) return { ...(yield* byRule()), missing };
+    if (missing) return { ...(yield* findNext()), missing };
     found.push(...steps);
   }
   const leadsToEnd = answerAt ? answerAt === 'end' : quotesCount(suggestion, tapes.length > 1);

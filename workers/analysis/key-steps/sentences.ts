@@ -1,19 +1,10 @@
 /** The sentences for actions, automatic restarts and lost messages, which belong to no protocol. */
-import { formatFigure } from '../../core/model/presentation/answer.ts';
 import { say, type StepWording } from '../../core/model/presentation/key-steps.ts';
 import type { InEachLanguage } from '../../core/model/presentation/language.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
-import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 
 const cut = say('The {link+:link|links} {link+} {link+:is|are} cut.', '{link+} 的链路断开。');
 const repaired = say('The {link+:link|links} {link+} {link+:is|are} repaired.', '{link+} 的链路恢复。');
-
-/** The reasons of a user's action after which the protocols do the same. */
-export const changesNothing = {
-  en: 'The main events are the same without it.',
-  zh: '没有这个操作，主要的事件也一样。',
-};
-export const isIgnored = { en: 'This setting is ignored here.', zh: '这项设置在这里不起作用。' };
 
 /** The sentence of the first step after an edit, which has no event of its own. */
 export function startsAgain(added: readonly string[]): InEachLanguage {
@@ -34,13 +25,10 @@ export function asEarlierAction(says: StepWording['says']): InEachLanguage {
   };
 }
 
-export function asUsual({ en, zh }: InEachLanguage): InEachLanguage {
-  return { en: `Without the action: ${en}`, zh: `没有这个操作时：${zh}` };
-}
+export const describeStart = ({ en, zh }: InEachLanguage): InEachLanguage => ({ en: `${en}.`, zh: `${zh}。` });
 
-export function usuallyAt(time: Nanoseconds): InEachLanguage {
-  const shown = formatFigure('Ms', time / MILLISECOND);
-  return { en: `Without the action, this happens at ${shown}.`, zh: `没有这个操作时，这一步发生在 ${shown}。` };
+export function describeStop({ en, zh }: InEachLanguage): InEachLanguage {
+  return { en: `This is over: “${en}”.`, zh: `“${zh}”的状况结束。` };
 }
 
 export const generalSentences: { readonly [key: string]: StepWording } = {

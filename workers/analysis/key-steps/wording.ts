@@ -6,7 +6,6 @@ import type { FamilySteps, StepWording } from '../../core/model/presentation/key
 import { textInLanguage, type LessonText } from '../../core/model/presentation/lesson.ts';
 import { fillTemplate, listSlots } from '../../core/model/presentation/template.ts';
 import type { Topology } from '../../core/model/topology.ts';
-import { getOrInsert } from '../../core/util/map.ts';
 import { lookUp } from '../../core/util/names.ts';
 import type { Happening } from './happenings.ts';
 import { generalSentences } from './sentences.ts';
@@ -40,32 +39,16 @@ export function slotsOf({ says = '', why = '' }: Partial<StepWording>): { same: 
   };
 }
 
-/** A happening with its short sentence, if it has one, and with what it is compared by. */
-export type Worded = Happening & {
-  readonly wording: StepWording | undefined;
-  readonly slots: ReturnType<typeof slotsOf>;
-  /** Its sentence, or else its key and form. */
-  readonly kind: string;
-  /** Its kind, and whom it is about: its node, or for a note whose sentence lists nodes, the names that they share. */
-  readonly topic: string;
-};
-
-/** A run has thousands of happenings, and only a few sentences. */
-const knownSlots = new WeakMap<StepWording, Worded['slots']>();
-const NO_SLOTS = slotsOf({});
-
-const isName = (value: unknown): boolean => typeof value === 'string' && Number.isNaN(Number(value));
+/** A happening with its short sentence, if it has one. Its `kind` is that sentence, or else its key and form. */
+export type Worded = Happening & { readonly wording: StepWording | undefined; readonly kind: string };
 
 export function withWording(happening: Happening, sentences: Sentences): Worded {
   const { source, key, args, event } = happening;
   const wording = wordingOf(happening, sentences);
-  const slots = wording ? getOrInsert(knownSlots, wording, () => slotsOf(wording)) : NO_SLOTS;
   // The notes of a user's code carry their key in `args`.
   const variant = args['en' in args ? 'key' : 'form'] ?? '';
   const kind = wording ? textInLanguage('en', wording.says) : `${key} ${String(variant)}`;
-  const isShared = source === 'note' && slots.listed.includes('node');
-  const about = isShared ? slots.same.map((slot) => args[slot]).filter(isName) : args['node'];
-  return { source, key, args, event, wording, slots, kind, topic: `${kind} ${String(about)}` };
+  return { source, key, args, event, wording, kind };
 }
 
 /** The values of some slots as one text, by which happenings are compared. */

@@ -6,7 +6,6 @@ import { catalog, registry } from '../../protocols/registry.ts';
 import { answerSuggestion } from '../answer/suggestion.ts';
 import { findKeySteps } from '../key-steps/key-steps.ts';
 import { loadStepsRequest } from '../key-steps/request.ts';
-import { isIgnored } from '../key-steps/sentences.ts';
 import { startSuggested } from '../key-steps/suggested.ts';
 
 /** Changes the settings of a round-robin balancer. */
@@ -22,20 +21,15 @@ test('a step names the changed settings with their values', async () => {
   expect(step.sentence).toMatchObject({ en: 'LB is set to attemptTimeout = 2s and weights = [1, 1, 5].' });
 });
 
-test.each([0, 0.7, 1.3])(
-  'step and answer say that round-robin ignores weights that are set at %d s',
-  async (seconds) => {
-    const { step, answer } = await change({ weights: [1, 1, 5] }, seconds * SECOND);
-    expect(step.reason).toEqual(isIgnored);
-    expect(answer).toEqual([{ key: 'answer.ignored', args: { needs: 'policy: smooth-wrr' } }]);
-  },
-);
+test.each([0, 0.7, 1.3])('the answer says that round-robin ignores weights that are set at %d s', async (seconds) => {
+  const { answer } = await change({ weights: [1, 1, 5] }, seconds * SECOND);
+  expect(answer).toEqual([{ key: 'answer.ignored', args: { needs: 'policy: smooth-wrr' } }]);
+});
 
 test.each<JsonObject>([{ weights: [1, 0, 5] }, { weights: [1, 1, 5], policy: 'wrr' }, { attempts: 2 }])(
   '%j is not said to be ignored',
   async (set) => {
-    const { step, answer } = await change(set);
-    expect(step.reason).not.toEqual(isIgnored);
+    const { answer } = await change(set);
     expect(answer.map(({ key }) => key)).not.toContain('answer.ignored');
   },
 );

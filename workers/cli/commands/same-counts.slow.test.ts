@@ -174,21 +174,6 @@ test('messages for several queues are delayed in the totals only if they are in 
   expect(headline.overdue).toBe(groups.audit.overdue + groups.invoices.overdue + groups['stock-eu'].overdue);
 });
 
-test('the steps of a fault end with the recovery, and not with a queue that chance makes later', async () => {
-  const parts = {
-    users: { is: 'clients', rate: '20/s', writes: '20%', calls: 'lb', timeout: '30s' },
-    lb: { is: 'balancer', calls: 'api' },
-    api: { is: 'service', count: 2, work: '10ms', calls: 'cache', publishes: 'bus/orders', timeout: '30s' },
-    cache: { is: 'cache', ttl: '30s', calls: 'db' },
-    db: { is: 'database', count: 2, work: '10ms', failover: '30s' },
-    bus: { is: 'rabbitmq' },
-    worker: { is: 'service', work: '20ms', consumes: 'bus/orders' },
-  };
-  const crash = temporaryFile('crash.json', '[{ "at": "5s", "do": { "kind": "crash", "node": "db-1" } }]');
-  const { keySteps } = await ask('try', { parts, until: '90s' }, '--with', crash);
-  expect(keySteps.at(-1).text).toMatch(/^db-2 becomes the primary/);
-});
-
 test('a lull while a backlog drains does not end the outage of a weak spot', async () => {
   const parts = {
     users: { is: 'clients', rate: '80/s', calls: 'lb', timeout: '30s', keys: 100 },

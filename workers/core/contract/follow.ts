@@ -23,12 +23,7 @@ export type FollowQuery =
   /** Of the requests of these interventions, the latest whose story the last action changes. */
   | { readonly sent: readonly string[] }
   /** If the user `hasActed` since choosing it: only if that action changes its story. */
-  | { readonly unit: UnitName; readonly hasActed: boolean }
-  /**
-   * An answer's example. If it is done, its reasons say why that took so long, and not what the protocol has decided.
-   * `suspects` are the nodes and links whose faults may explain a long wait.
-   */
-  | { readonly unit: UnitName; readonly hasActed: false; readonly suspects: readonly string[] | undefined };
+  | { readonly unit: UnitName; readonly hasActed: boolean };
 
 /** A part of a unit's delay. `where` is the name of a node, or `A → B`. */
 export type DelaySpan = {
@@ -54,14 +49,6 @@ export type Followed = KeySteps & {
   /** Whether the verdict is about that delay, and not about what has come after it. */
   readonly isTimed: boolean;
   readonly view: StageView | undefined;
-};
-
-export type HarmCause = {
-  /** Why a change does harm. These sentences come before its answer's own. */
-  readonly cause?: readonly StepText[];
-  /** Why work is bad all the same, or would be without the change. These come last. */
-  readonly afterword?: readonly StepText[];
-  readonly example?: UnitName | undefined;
 };
 
 export type OfferedRequest = Omit<MainRequest, 'request'> & {

@@ -29,7 +29,7 @@ export type KeyStep = {
   readonly sentence: StepText;
   /** A key here may have no text, and the step then has no reason. */
   readonly reason: StepText | null;
-  /** The step of run B that differs from this one only in its numbers or its time. */
+  /** The step of run B that is of the same kind as this one. */
   readonly inRunB?: KeyStep;
 };
 
@@ -40,6 +40,8 @@ export type KeySteps = {
   readonly answerAt: (EventPlace & Pick<KeyStep, 'run'>) | null;
   /** A written answer is about the end of the run, which only that answer computes. */
   readonly leadsToEnd?: boolean;
+  /** No author has named the steps: they are what happens after the user's action, and claim no cause. */
+  readonly followsAction?: boolean;
 };
 
 /**
@@ -47,13 +49,12 @@ export type KeySteps = {
  * @param answers about A and B
  */
 export function endAtAnswer(found: KeySteps, answers: readonly (RunDifference | null | undefined)[]): KeySteps {
-  const shownAt = answers.map((answer) => (answer?.written && !found.leadsToEnd ? undefined : answer?.shownAt));
-  const steps = found.steps.filter(({ last }) => shownAt.some((places) => places && last.time <= places.at(-1)!.time));
-  const step = steps.at(-1);
-  // An author's steps all stay.
-  if (!step || (step !== found.steps.at(-1) && answers.some((answer) => answer?.written))) return found;
-  const ends = shownAt.map((places) => places?.find(({ time }) => time >= step.last.time));
+  const ends = answers.map((answer) => (answer?.written && !found.leadsToEnd ? undefined : answer?.shownAt));
   const time = Math.max(...ends.flatMap((end) => end?.time ?? []));
+  const steps = found.steps.filter(({ last }) => last.time <= time);
+  // An author's steps all stay.
+  if (steps.length === 0 || (steps.length < found.steps.length && answers.some((answer) => answer?.written)))
+    return found;
   const run = ends.findIndex((end) => end?.time === time);
-  return { steps, answerAt: { ...ends[run]!, run: run === 0 ? null : 'B' } };
+  return { ...found, steps, answerAt: { ...ends[run]!, run: run === 0 ? null : 'B' } };
 }

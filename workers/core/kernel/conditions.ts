@@ -99,7 +99,8 @@ export class ConditionFold implements Fold<Periods> {
   }
 
   #nameOf(node: NodeId): string {
-    return this.#scenario.topology.nodes.find(({ id }) => id === node)?.label ?? node;
+    const spec = this.#scenario.topology.nodes.find(({ id }) => id === node);
+    return spec?.name ?? spec?.label ?? node;
   }
 
   #fill({ en, zh }: InEachLanguage, { args, peak = 0 }: Period): InEachLanguage {

@@ -5,10 +5,6 @@ import { multiPrimaryTracer } from './multi-primary/tracer.ts';
 
 export const keySteps: FamilySteps = {
   tracers: { replication: replicationTracer, 'multi-primary': multiPrimaryTracer },
-  timers: {
-    'replication.suspect': { en: 'the monitor to miss the primary', zh: '监控节点判定主库故障' },
-    'replication.fall-back': { en: 'the semi-synchronous timeout', zh: '半同步超时' },
-  },
   labels: {
     'replication.confirm': [
       'replicas with {number}: {copies}, needed: {need}',

@@ -35,10 +35,6 @@ function pickLabel({ arithmetic }: NoteArgs): StepLabel {
 
 export const keySteps: FamilySteps = {
   tracers: { balance: balanceTracer },
-  timers: {
-    'balance.down': { en: 'failing health checks', zh: '健康检查判定故障' },
-    'balance.ready': { en: 'a new server’s start', zh: '新服务器启动' },
-  },
   labels: {
     'balance.pick': pickLabel,
     'balance.serve': ['takes {takes} ms', '耗时 {takes} ms'],

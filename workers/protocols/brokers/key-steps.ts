@@ -1,4 +1,4 @@
-import { say, type FamilySteps, type StepNote } from '../../core/model/presentation/key-steps.ts';
+import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import { completeSteps, inA, inB } from '../shared/scenarios/key-steps.ts';
 import { kafkaSteps } from './key-steps/kafka.ts';
 import { mqttSteps } from './key-steps/mqtt.ts';
@@ -6,31 +6,8 @@ import { rabbitmqSteps } from './key-steps/rabbitmq.ts';
 import { zeromqSteps } from './key-steps/zeromq.ts';
 import { tracers } from './tracers.ts';
 
-const sessionTimeout = { en: 'a consumer’s session timeout', zh: '消费者会话超时' };
-
-/** An eager rebalance gives most partitions back to their readers. The news is a partition that has moved. */
-function findKeptPartitions(notes: readonly StepNote[]): StepNote[] {
-  const revocations = notes.filter(({ key }) => key === 'kafka.revoke');
-  const wasRevoked = ({ args: { node, partition }, event }: StepNote): boolean => {
-    const latest = revocations.findLast((each) => each.args['node'] === node && each.event.event < event.event);
-    return [latest?.args['partitions']].flat().some((each) => each === partition);
-  };
-  return notes.filter((note) => note.key === 'kafka.resume' && wasRevoked(note));
-}
-
 export const keySteps: FamilySteps = {
   tracers,
-  findOldNews: [findKeptPartitions],
-  timers: {
-    'kafka.fence': { en: 'the broker’s session timeout', zh: ' broker 会话超时' },
-    'kafka.rebalance_silent': sessionTimeout,
-    'kafka.group-epoch_silent': sessionTimeout,
-    'kafka.timer.session': sessionTimeout,
-    'kafka.slow': { en: 'a replica to leave the ISR', zh: '副本被移出 ISR' },
-    'kafka.timeout': { en: 'a client’s request timeout', zh: '客户端请求超时' },
-    'mqtt.lost_silent': { en: 'a client’s keep-alive', zh: '客户端保活超时' },
-    'rabbitmq.silent': { en: 'the heartbeat timeout', zh: '心跳超时' },
-  },
   labels: {
     'broker.publish_hashed': ['hash({key}) mod {partitions} = {index}'],
     'broker.publish_waiting': ['not connected: {number} waits', '未连接：{number} 等待'],

@@ -27,7 +27,6 @@ const newMembers = step(
 
 export const keySteps: FamilySteps = {
   tracers: { raft: raftTracer, kv: kvTracer },
-  timers: { 'raft.timer.election': { en: 'an election timeout', zh: '选举超时' } },
   labels: {
     'raft.election': ['election timeout', '选举超时'],
     'raft.pre-election': ['timeout: term stays {currentTerm}', '超时，任期仍为 {currentTerm}'],

@@ -11,11 +11,6 @@ const reachesObserver = step(
 
 export const keySteps: FamilySteps = {
   tracers: { zookeeper: zookeeperTracer },
-  timers: {
-    'zookeeper.expired': { en: 'a session timeout', zh: '会话超时' },
-    'zookeeper.give-up_silent': { en: 'the followers’ syncLimit', zh: '跟随者的 syncLimit 超时' },
-    'zookeeper.disconnected_silent': { en: 'a client’s read timeout', zh: '客户端读超时' },
-  },
   labels: {
     'zookeeper.expired': ['{client} silent for {timeout} s: session expires', '{client} 沉默 {timeout} s：会话过期'],
     'zookeeper.told': ['woken by its watch', '监视触发，被唤醒'],

@@ -1,24 +1,11 @@
-import { say, type FamilySteps, type StepNote } from '../../core/model/presentation/key-steps.ts';
+import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import { because, completeSteps, inA, inB, labelled, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 import { paxosTracer } from './paxos/tracer.ts';
 import { multiPaxosTracer } from './multi-paxos/tracer.ts';
 import { viewstampedTracer } from './viewstamped/tracer.ts';
 
-/** Only one retry becomes a step, so it has to be the one that the later steps go on with. */
-function findLostRetries(notes: readonly StepNote[]): StepNote[] {
-  const winner = notes.find(({ key }) => key === 'paxos.chosen')?.args['ballot'];
-  const retries = notes.filter(({ key }) => key === 'paxos.prepare-again');
-  const lost = retries.filter(({ args }) => args['ballot'] !== winner);
-  return lost.length < retries.length ? lost : [];
-}
-
 export const keySteps: FamilySteps = {
-  findOldNews: [findLostRetries],
   tracers: { paxos: paxosTracer, 'multi-paxos': multiPaxosTracer, viewstamped: viewstampedTracer },
-  timers: {
-    'multi-paxos.timer.election': { en: 'an election timeout', zh: '选举超时' },
-    'viewstamped.timer.election': { en: 'the timeout of a view change', zh: '视图切换的超时' },
-  },
   labels: {
     'paxos.adopt': ['must propose {value}', '必须提议 {value}'],
     'paxos.ask': ['no accepted value reported', '无人报告已接受的值'],

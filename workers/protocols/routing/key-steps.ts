@@ -1,5 +1,4 @@
-import { say, type FamilySteps, type StepNote } from '../../core/model/presentation/key-steps.ts';
-import { SECOND } from '../../core/model/time.ts';
+import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import { because, completeSteps, inA, inB, labelled, step } from '../shared/scenarios/key-steps.ts';
 import { probeTracer } from './probe/tracer.ts';
 
@@ -50,68 +49,8 @@ const viaNeighbour = [
   '经 {from} 到 {to}：{told} + {cost} = {metric}',
 ] as const;
 
-/**
- * A repair lets old news spread on: in an LSA that its origin has issued earlier or issues anyway, or in a new LSA
- * that still lacks a neighbour. A recomputation is old news too, until the round in which a new LSA changes a route.
- */
-function findOldLsas<Note extends StepNote>(notes: readonly Note[], isUsual: (note: Note) => boolean): Note[] {
-  const lsaOf = ({ args: { node, origin = node, sequence } }: StepNote): string => JSON.stringify([origin, sequence]);
-  const numbered = notes.filter(({ key, args }) => key.startsWith('link-state.') && 'sequence' in args);
-  const usualLosses = notes.flatMap((note) =>
-    note.key === 'link-state.dead' && isUsual(note) ? note.event.event : [],
-  );
-  const own = numbered.filter(
-    (note) => !('origin' in note.args) && !usualLosses.includes(note.event.event) && !isUsual(note),
-  );
-  const issued = new Set(own.map(lsaOf));
-  const losers = own.flatMap(({ key, args }) => (key === 'link-state.originate-lost' ? [args['node']] : []));
-  const isOldLoss = ({ key, args }: StepNote) => key === 'link-state.learn-lost' && !losers.includes(args['origin']);
-  const firstIssue = own[0]?.event.event ?? 0;
-  const spfs = notes.filter(({ key }) => key.startsWith('link-state.spf'));
-  const firstChange = spfs.find(({ args, event }) => 'changed' in args && event.event >= firstIssue);
-  const changedAt = firstChange?.event.time ?? 0;
-  const roundStart = own.findLast(({ event }) => event.time < changedAt)?.event.event ?? firstIssue;
-  // A step spans a second at most, and has to include the change.
-  const early = spfs.filter(({ event }) => event.event < roundStart || event.time < changedAt - SECOND);
-  return [...early, ...numbered.filter((note) => !issued.has(lsaOf(note)) || isOldLoss(note))];
-}
-
-/** Each change of the network starts Dijkstra's search again, and only the last search gives the result. */
-function findEarlierSearches(notes: readonly StepNote[]): StepNote[] {
-  const starts = notes.flatMap(({ key, event }) => (key === 'dijkstra.map-changed' ? event : []));
-  const lastStart = new Map(starts.map(({ node, event }) => [node, event]));
-  return notes.filter(
-    ({ key, event }) => key.startsWith('dijkstra.') && event.event < (lastStart.get(event.node) ?? 0),
-  );
-}
-
-/** A probe that overtakes others on a new route leaves a gap, although none is lost. */
-function findFilledGaps(notes: readonly StepNote[]): StepNote[] {
-  const nameOf = ({ args }: StepNote, back = 0): string =>
-    [args['node'], args['from'], Number(args['number']) - back].join();
-  const late = new Set(notes.flatMap((note) => (note.key === 'probe.late' ? nameOf(note) : [])));
-  return notes.filter((note) => note.key === 'probe.gap' && late.has(nameOf(note, Number(note.args['skipped']))));
-}
-
-/** A timer that was set for an LSA which has been acknowledged since. */
-const findIdleTimers = (notes: readonly StepNote[]): StepNote[] =>
-  notes.filter(({ key, args }) => key === 'link-state.resend' && args['form'] === 'early');
-
 export const keySteps: FamilySteps = {
-  findOldNews: [findOldLsas, findEarlierSearches, findFilledGaps, findIdleTimers],
   tracers: { probe: probeTracer },
-  timers: {
-    'link-state.dead': { en: 'the dead interval', zh: '邻居失效时间（dead interval）' },
-    'link-state.timer.originate': { en: 'the delay before a new LSA', zh: '生成新 LSA 的延迟' },
-    'link-state.timer.resend': { en: 'an LSA to be sent again (RxmtInterval)', zh: '重传 LSA（RxmtInterval）' },
-    'link-state.timer.spf': { en: 'the SPF delay', zh: ' SPF 延迟' },
-    'link-state.carrier-lost': { en: 'the detection of the dead link', zh: '发现链路故障' },
-    'distance-vector.timeout': { en: 'a route’s timeout', zh: '路由超时' },
-    'distance-vector.timer.update': { en: 'periodic updates', zh: '周期更新' },
-    'distance-vector.timer.trigger': { en: 'the delay of triggered updates', zh: '触发更新的延迟' },
-    'path-vector.hold-expired': { en: 'the hold timer', zh: '保持定时器' },
-    'path-vector.timer.advertise': { en: 'the advertisement interval (MRAI)', zh: '通告间隔（MRAI）' },
-  },
   labels: {
     'link-state.originate-lost': ['link to {neighbour} is down', '到 {neighbour} 的链路断了'],
     'link-state.spf-longer': ['to {to}: {was} → {distance}', '到 {to}：{was} → {distance}'],

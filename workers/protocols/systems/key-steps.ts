@@ -32,10 +32,6 @@ function ofRequest(trace: string, ...drafts: StepDraft[]): NamedStep[] {
 
 export const keySteps: FamilySteps = {
   tracers: { service: serviceTracer },
-  timers: {
-    'service.deregister': { en: 'the instance to be deregistered', zh: '实例被注销' },
-    'service.register': { en: 'an instance to become ready', zh: '实例就绪' },
-  },
   labels: {
     'service.cache_hit': ['hit: {key}', '命中 {key}'],
     'service.cache_miss': ['miss: {key}', '未命中 {key}'],

@@ -1,6 +1,6 @@
 /** Compares a branch with the same run without its change, or with the run beside it. */
 import type { PreparedAnswer } from '../../analysis/answer/prepared.ts';
-import type { BranchAnswer, BranchEdit, BranchInfo, Compared, Result, RunBranch } from '../contract.ts';
+import type { BranchAnswer, BranchEdit, BranchInfo, Compared, PartAlone, Result, RunBranch } from '../contract.ts';
 import { listDropped } from '../../core/contract/source-edits.ts';
 import { beginsAgain, changesRun } from '../../core/model/presentation/suggestion.ts';
 import { algorithmCode, type Scenario } from '../../core/model/scenario.ts';
@@ -125,10 +125,9 @@ export async function answerBranch(
     return NO_ANSWER;
   }
   const { setup } = branch.tape;
-  const [{ findAnswerStart }, { answerTapes }, wording] = await Promise.all([
+  const [{ findAnswerStart }, { answerTapes }] = await Promise.all([
     loadBranches(),
-    import('../../analysis/causes/explained-answer.ts'),
-    service.catalog.keySteps({ families: [], protocols: setup.scenario.processes.map(({ protocol }) => protocol) }),
+    import('../../analysis/answer/two-tapes.ts'),
   ]);
   if (!isLatest()) return NO_ANSWER;
   const withStarts = baselines.map((each) => ({
@@ -138,13 +137,24 @@ export async function answerBranch(
   const { tape, branch: without, original, from } = withStarts.find((each) => each.from) ?? withStarts.at(-1)!;
   const asked = from && { suggestion: original.suggestion!, from };
   const prepared = asked && preparedAnswers.get(tape);
-  const steps = prepared?.isAbout(tape.setup, setup)
-    ? prepared.finish()
-    : answerTapes(tape, branch.tape, asked, wording);
+  const steps = prepared?.isAbout(tape.setup, setup) ? prepared.finish() : answerTapes(tape, branch.tape, asked);
   // An answer that could be prepared is short, and need not wait for the key steps.
   const urgency = prepared?.isDone ? Urgency.ahead : Urgency.comparison;
   return resultOf(async () => {
     const answered = await jobs.newest(`${run.id}/answer`, urgency, steps);
     return answered && { isSuggested: true, ...answered, without };
   });
+}
+
+export async function answerPartsAlone(
+  { jobs, runs }: Service,
+  { run, branch }: RunBranch,
+  { without, until }: Pick<BranchAnswer, 'without' | 'until'>,
+  isLatest: () => boolean,
+): Promise<readonly PartAlone[] | null> {
+  const { runPartsAlone } = await import('../../analysis/answer/parts-alone.ts');
+  const unchanged = without === null ? undefined : runs.tape(run, without);
+  const changed = runs.tape(run, branch);
+  if (!unchanged || !changed || !isLatest()) return null;
+  return jobs.newest(`${run}/alone`, Urgency.consequence, runPartsAlone(unchanged.setup, changed.setup, until));
 }

@@ -3,7 +3,7 @@ import type { Finding, WorkGroup } from '../../../core/contract/effect.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import { countBad, countDelayed } from '../../../core/model/work/counts.ts';
+import { countBad, countDelayed, type UnitOutcome } from '../../../core/model/work/counts.ts';
 import { isUnawaited, losesFailed } from './effect.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
@@ -18,7 +18,10 @@ export const formatDelay = (time: Nanoseconds): string => formatFigure('Ms', tim
 
 export const formatTime = (milliseconds: number): string => formatFigure('Ms', Number(milliseconds.toPrecision(2)));
 
-export const nameUnit = (unit: WorkGroup['unit']) => inEachLanguage((text) => text(`effect.unit.${unit}`));
+export function nameUnit(unit: WorkGroup['unit'], count = Infinity): InEachLanguage {
+  const names = inEachLanguage((text) => text(`effect.unit.${unit}`));
+  return count === 1 ? { ...names, en: names.en.replace(/ies$/, 'y').replace(/(?<=ch)es$|s$/, '') } : names;
+}
 
 /** `messages to billing`. @param findings those of all groups: a run's only group needs no name */
 export function nameWork(group: WorkGroup, findings: readonly Finding[]): InEachLanguage {
@@ -30,15 +33,18 @@ export function nameWork(group: WorkGroup, findings: readonly Finding[]): InEach
   });
 }
 
-/** `One of the affected requests began at 3 s:` */
-export function introduceExample(
-  unit: WorkGroup['unit'],
-  role: 'harmed' | 'remaining' | 'spared',
-  since: Nanoseconds,
-): InEachLanguage {
-  return inEachLanguage((text) =>
-    text(`effect.example.${role}`, { unit: text(`effect.unit.${unit}`), time: formatDelay(since) }),
-  );
+/** `are late`: what is said of so many units with an outcome. */
+export function nameOutcome(group: WorkGroup, outcome: Exclude<UnitOutcome, 'onTime'>, count: number): InEachLanguage {
+  const failed = group.unit === 'probes' ? 'lost' : losesFailed(group) ? 'dropped' : 'failed';
+  const key = `effect.${outcome === 'failed' ? failed : outcome}` as const;
+  return inEachLanguage((text) => text(count === 1 ? `${key}.one` : key));
+}
+
+/** `Requests on time`: the label of a table's row. */
+export function nameRow(figure: UnitOutcome | 'delayMeanMs', work: InEachLanguage): InEachLanguage {
+  const { en: row } = inEachLanguage((text) => text(`effect.row.${figure}`, { work: work.en }));
+  const { zh: inChinese } = inEachLanguage((text) => text(`effect.row.${figure}`, { work: work.zh }));
+  return { en: row.charAt(0).toUpperCase() + row.slice(1), zh: inChinese };
 }
 
 /** `fail or wait over 1 s`: what becomes of the units that `countHarmed` counts. */

@@ -26,7 +26,7 @@ until: 8s
 events: [{ at: 1s, crash: store }]`;
   const { out } = await say(['run', temporaryFile('skips.yaml', system), '--json', '--follow', 'failed']);
   const { answer, steps } = JSON.parse(out).followed;
-  expect(answer).toMatch(/and skips it. store is down.$/);
+  expect(answer).toMatch(/and skips it.$/);
   expect(steps.at(-1).text).toMatch(/skips it/);
 });
 

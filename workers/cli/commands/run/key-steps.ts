@@ -11,6 +11,10 @@ import type { Catalog } from '../../../protocols/catalog.ts';
 
 const captions = import.meta.glob<Texts>('../../../protocols/**/text.en.ts', { eager: true, import: 'texts' });
 
+export function metricName(name: string): string {
+  return Object.values(captions).find((texts) => `metric.${name}` in texts)?.[`metric.${name}`] ?? name;
+}
+
 export function describeSentence(step: Pick<KeyStep, 'run' | 'sentence'>, { scenario, registry }: Runnable) {
   const texts: Texts = Object.assign({}, ...Object.values(captions), ...registry.map((entry) => entry.texts?.en));
   return stepText(step, scenario.topology, texts, 'en');

@@ -36,11 +36,12 @@ export async function answerLastAction(
     const sent = actions.filter((action) => action.do.kind === 'request').map(({ id }) => id);
     const followed = await simulator.follow(run, branch, { sent });
     const { steps } = followed ?? endAtAnswer((await simulator.keySteps(run, branch))!, [answer]);
+    const alone = (await simulator.partsAlone(run, branch, answer)) ?? [];
     const { marks } = await simulator.index(run, branch);
     // The interventions of one entry of the file share its address.
     const last = actions.filter(({ at }) => at === actions.at(-1)!.at);
     const doesNothing = last.every(({ id }) => marks.find((mark) => mark.id === id)?.applied === false);
-    return { answered, steps, followed, isSuggested: answer.isSuggested, doesNothing };
+    return { answered, steps, followed, alone, isSuggested: answer.isSuggested, doesNothing };
   } finally {
     await simulator.close(run);
   }

@@ -56,7 +56,7 @@ test.each(['1ms', '2ms'])('`try --with` tells only the last of two cuts, the fir
   const { answer, keySteps } = JSON.parse((await say(['try', 'routing-textbook', '--with', file, '--json'])).out);
   expect(answer).toBe('z is now 10 away from u instead of 7. Its path is u, w, z.');
   expect(keySteps[0]).toEqual({ time: 2_000_000, text: 'The link y–z is cut.' });
-  expect(keySteps.at(-2).text).toBe('z is the nearest node left: its distance 10 is final.');
+  expect(keySteps.at(-1).text).toContain('the tree of shortest paths from u is complete');
 });
 
 test('`try --with` does not compare the distances from two different nodes', async () => {
@@ -71,14 +71,14 @@ test('`try --with` refuses a file without an action', async () => {
   expect([status, error]).toEqual([2, expect.stringContaining('has no action')]);
 });
 
-test('a repair that delivers the messages that were stuck is not called "no difference"', async () => {
+test('a repair that delivers the messages that were stuck leaves none overdue', async () => {
   const actions = [
     { at: '200ms', do: { kind: 'cut', link: 'ticker-all' } },
     { at: '3s', do: { kind: 'restore', link: 'ticker-all' } },
   ];
   const file = temporaryFile('repair.json', JSON.stringify(actions));
-  const { answer } = JSON.parse((await say(['try', 'broker-slow-joiner', '--with', file, '--json'])).out);
-  expect(answer).toMatch(/still waiting is 0 instead of \d+/);
+  const { figures } = JSON.parse((await say(['try', 'broker-slow-joiner', '--with', file, '--json'])).out);
+  expect(figures).toContainEqual({ name: 'overdue', without: expect.toSatisfy((count) => count > 0), with: 0 });
 });
 
 function tryCrashOf(part: string) {

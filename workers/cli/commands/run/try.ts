@@ -1,9 +1,13 @@
 import type { Answered } from '../../../analysis/answer/answer.ts';
+import { runPartsAlone } from '../../../analysis/answer/parts-alone.ts';
 import { answerSuggestion } from '../../../analysis/answer/suggestion.ts';
 import { texts } from '../../../analysis/answer/text.en.ts';
 import { plainText } from '../../../analysis/key-steps/plain-text.ts';
+import { startSuggested } from '../../../analysis/key-steps/suggested.ts';
 import { formatDelay } from '../../../analysis/runs/effect/words.ts';
 import type { Runnable } from '../../../analysis/runs/run.ts';
+import type { PartAlone } from '../../../core/contract/answer.ts';
+import { describeCondition } from '../../../core/model/condition.ts';
 import {
   formatFigure,
   slotsOf,
@@ -19,7 +23,7 @@ import { registryFor } from '../../../io/scenarios/needs.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
 import { findScenario } from '../../system/input.ts';
 import { CommandError, jsonText, table, linesText } from '../../system/terminal.ts';
-import { describeSentence, describeSteps, findSuggestedSteps } from './key-steps.ts';
+import { describeSteps, findSuggestedSteps, metricName } from './key-steps.ts';
 import { answerLastAction } from './last-action.ts';
 import { addedInterventions, prepared, type ScenarioOptions } from '../shared/prepare.ts';
 import { noEffect } from '../../unused-options.ts';
@@ -49,16 +53,17 @@ function sentenceText(sentence: AnswerSentence, { topology }: Scenario): string 
   return plainText(sentence.key, { ...args, violation }, texts, nameOf);
 }
 
-function answerText({ written, sentences, cause = [], afterword = [] }: Answered, run: Runnable): string {
-  const tell = (reasons: typeof cause) => reasons.map((sentence) => describeSentence({ run: null, sentence }, run));
-  const own = sentences.map((sentence) => sentenceText(sentence, run.scenario));
-  if (!written) return [...tell(cause), ...own, ...tell(afterword)].join(' ');
+function answerText({ written, sentences }: Answered, { scenario }: Runnable): string {
+  if (!written) return sentences.map((sentence) => sentenceText(sentence, scenario)).join(' ');
   const pieces = splitAnswer(textInLanguage('en', written.text));
   return pieces.map((piece, at) => (at % 2 === 0 ? piece : written.slots[piece])).join('');
 }
 
-function figureRow({ name, label = name, without, with: now }: ComparedFigure): string[] {
-  return [textInLanguage('en', label), ...[without, now].map((value) => formatFigure(name, value ?? 'none'))];
+function figureRow({ name, label, without, with: now }: ComparedFigure): string[] {
+  return [
+    label === undefined ? metricName(name) : textInLanguage('en', label),
+    ...[without, now].map((value) => formatFigure(name, value ?? 'none')),
+  ];
 }
 
 function listAllFigures({ figures, measured }: Answered): ComparedFigure[] {
@@ -78,6 +83,27 @@ function resultRow({ text, without, ...result }: Answered['results'][number]): s
 function periodText({ written, from, until }: Answered): string {
   const start = written || from === 0 ? 'up' : `from ${formatDelay(from)}`;
   return `The runs are compared ${start} to ${formatDelay(until)}.`;
+}
+
+function runSuggestedAlone(run: Runnable, { until }: Answered): PartAlone[] {
+  const { suggestion = {}, opening } = run.scenario;
+  if (!suggestion.do || suggestion.compares || opening.beside) return [];
+  const [unchanged, changed] = [{}, suggestion].map((each) => finish(startSuggested(run, each))[0]!);
+  return finish(runPartsAlone(unchanged!.setup, changed!.setup, until));
+}
+
+function aloneText(parts: readonly PartAlone[]): string {
+  if (parts.length === 0) return '';
+  const harmful = parts.filter(({ harmed }) => harmed > 0);
+  if (harmful.length === 0) return '\nNo part does harm alone.\n';
+  const rows = harmful.map(({ target, units, conditions: [condition] }) => [
+    target,
+    units.map(({ count, name }) => `${formatFigure('', count)} ${name.en}`).join(', '),
+    condition ? describeCondition(condition, 'en') : '',
+  ]);
+  const others = parts.slice(harmful.length).map(({ target }) => target);
+  const rest = others.length === 0 ? [] : [[others.length === 1 ? others[0]! : `${others.length} others`, '0', '']];
+  return `\n${table(['part alone', 'harmed', 'condition'], [...rows, ...rest])}`;
 }
 
 function reportText(
@@ -129,6 +155,7 @@ export async function trySuggestion(context: Context, name: string, options: Try
   const told = last ?? (await findSuggestedSteps(run, found.scenario, catalog));
   if ('missing' in told) warn([{ key: 'warning.key-step', args: { step: JSON.stringify(told.missing) } }], terminal);
   const keySteps = describeSteps(told.steps, run);
+  const alone = last?.alone ?? runSuggestedAlone(run, answered);
   const document = {
     scenario: scenario.id,
     question: question.text,
@@ -138,12 +165,13 @@ export async function trySuggestion(context: Context, name: string, options: Try
     until: answered.until,
     stoppedAt,
     figures: listAllFigures(answered),
+    ...(alone.length > 0 && { alone: alone.map(({ target, harmed }) => ({ target, harmed })) }),
     expectations: answered.results,
   };
   await terminal.write(
     options.json
       ? jsonText(document)
-      : reportText(document.answer, question, answered, keySteps) + searchHint(name, question),
+      : reportText(document.answer, question, answered, keySteps) + aloneText(alone) + searchHint(name, question),
   );
   if (results.some(({ met }) => !met)) return 1;
   const isSeedGiven = options.seed !== undefined;

@@ -72,6 +72,8 @@ export type AnswerSentence = {
   readonly args: NoteArgs;
   /** The slots whose text depends on the language. */
   readonly words?: { readonly [slot: string]: InEachLanguage };
+  /** It says by itself whether the run without the change ends in the same way. */
+  readonly comparesRuns?: boolean;
 };
 
 export function slotsOf({ args, words = {} }: AnswerSentence, language: keyof InEachLanguage): NoteArgs {
@@ -87,20 +89,16 @@ export type RunDifference = {
   /** The differences, in generic sentences. Empty if there is a written answer. */
   readonly sentences: readonly AnswerSentence[];
   readonly figures: readonly ComparedFigure[];
-  /** The one of several groups that all figures count. */
-  readonly group?: string;
-  /** What the sentences tell of the work: more of it `fails` or `waits`, it `improves`, or bad work `remains`. */
-  readonly harm?: 'fails' | 'waits' | 'improves' | 'remains' | undefined;
-  /** The group whose work that is. */
-  readonly harmed?: { readonly name: string; readonly unit: string; readonly kind: string };
+  /** The worst outcome that more units have with the change, and their unit. */
+  readonly worse?: { readonly outcome: 'failed' | 'overdue' | 'late'; readonly unit: string } | undefined;
   /** For a written answer: one for each of the `figures`. */
   readonly tracks?: readonly FigureTrack[];
   /** The time of the action, or 0 for a change that begins the run again. */
   readonly from: Nanoseconds;
   /** The time up to which the runs are compared. */
   readonly until: Nanoseconds;
-  /** Places in the changed run whose state the answer tells. The last is the end of the comparison. */
-  readonly shownAt?: readonly EventPlace[];
+  /** The place in the changed run at which the comparison ends. */
+  readonly shownAt: EventPlace;
   /** The time at which the comparison of two long runs was broken off; null if it covers them to their end. */
   readonly stoppedAt: Nanoseconds | null;
 };

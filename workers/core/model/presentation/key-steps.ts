@@ -1,6 +1,5 @@
 /** What protocols and scenarios say about key steps. All of it is wording, and changes no run. */
-import type { NoteArgs, TapeEvent } from '../event.ts';
-import type { InEachLanguage } from './language.ts';
+import type { NoteArgs } from '../event.ts';
 import type { LessonText, SoughtMoment } from './lesson.ts';
 import type { Tracers } from './tracer.ts';
 
@@ -37,17 +36,9 @@ export type NamedSteps = {
 /** Where the picture shows the answer. Default: at the end of the run if the answer quotes a count. */
 export type AnswerMoment = 'last-step' | 'end';
 
-export type StepNote = {
-  readonly key: string;
-  readonly args: NoteArgs;
-  readonly event: Pick<TapeEvent, 'event' | 'time' | 'node'>;
-};
-
 /** What `key-steps.ts` in a family's folder exports. It loads after the first picture. */
 export type FamilySteps = {
   readonly tracers?: Tracers;
-  /** What a recovery waits for, by the note that ends the wait (`KEY` or `KEY_FORM`), or by `PROTOCOL.timer.NAME`. */
-  readonly timers?: { readonly [name: string]: InEachLanguage };
   /**
    * Short sentences by a note's key or by `KEY_FORM`. Notes that share an entry count as one kind. `lost_PROTOCOL` says
    * what a lost message means to that protocol, whatever its settings.
@@ -55,14 +46,6 @@ export type FamilySteps = {
   readonly sentences?: { readonly [note: string]: StepWording };
   /** What the stage writes at a step's node, by a note's key or by `KEY_FORM`. */
   readonly labels?: StepLabels;
-  /**
-   * Each finds, among the notes after an action, those that are old news or none. They are no step. A note `isUsual`
-   * if the run without the action has it too.
-   */
-  readonly findOldNews?: readonly (<Note extends StepNote>(
-    notes: readonly Note[],
-    isUsual: (note: Note) => boolean,
-  ) => readonly StepNote[])[];
   /** By the id of a built-in scenario. */
   readonly named?: { readonly [scenario: string]: NamedSteps & { readonly answerAt?: AnswerMoment } };
 };

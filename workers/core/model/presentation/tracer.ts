@@ -19,8 +19,6 @@ export type UnitTrace = {
   carries(send: Send, event: TapeEvent, worldView: WorldView): boolean;
   /** The `copy` that sends or receives a message at a node. */
   copyOf?(message: Json, node: NodeId | null): string | undefined;
-  /** An answer to its sender ends it, whatever becomes of its other copies. */
-  readonly endsAtSender?: true;
   /** Whether its story goes on after the account has closed it, as that of an entry that is yet to be overwritten. */
   outlastsFate?(): boolean;
   /** The event in which its user gets what was asked for, if that takes more than the account's unit. */

@@ -30,5 +30,10 @@ export const ownResult: ResultTeller = (changed, without) => {
     const args = { count: differing.length, node: first.node, now: textOf(first.view), before: textOf(first.was) };
     return { key: 'answer.nodes', args };
   }
-  return leader ?? (pairs.some(({ view }) => textOf(view) !== NOTHING) ? { key: 'answer.nodes.same', args: {} } : null);
+  return (
+    leader ??
+    (pairs.some(({ view }) => textOf(view) !== NOTHING)
+      ? { key: 'answer.nodes.same', args: {}, comparesRuns: true }
+      : null)
+  );
 };

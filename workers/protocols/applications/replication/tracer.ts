@@ -17,7 +17,6 @@ export const replicationTracer: Tracer = {
         // A replica's receipt names no write, but answers the log that holds it.
         return holdsObject(message, namesIt) || (input.kind === 'receive' && holdsObject(input.message, namesIt));
       },
-      endsAtSender: true,
       // A failover can still lose a write that is confirmed.
       outlastsFate: () => true,
       view: () => ({ kind: 'messages', id: client!, mark: Number(number) }),

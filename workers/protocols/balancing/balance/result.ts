@@ -49,13 +49,10 @@ export const balanceResult: ResultTeller<State> = (changed, without) => {
   const { servers, healthInterval } = worldView.config(node, 'balance') as Config;
   const used = servers.filter((server) => !out.some((each) => each.node === server));
   const answering = findAnswering(changed, node);
-  const answeringAnyway = findAnswering(without, node);
-  const dead = used.filter((server) => !answering.has(server));
-  const usual = without.running.flatMap(({ state }) => (state.role === 'balancer' ? state.out : []));
-  // A server that is dead and in rotation anyway belongs to an earlier action.
-  const nodes = dead.filter((server) => answeringAnyway.has(server) || usual.some((each) => each.node === server));
-  const why = healthInterval === 0 ? 'unchecked' : 'unaware';
-  if (dead.length > 0) return nodes.length > 0 ? { key: `answer.balancer.${why}`, args: { node, nodes } } : null;
+  // The balancer states the dead servers as its condition.
+  if (used.some((server) => !answering.has(server))) {
+    return healthInterval === 0 ? { key: 'answer.balancer.unchecked', args: { node } } : null;
+  }
   const idle = findIdle(changed, balancer.state);
   if (idle) return { key: 'answer.balancer.idle', args: { node, ...idle } };
   const hasSameRotation = without.running.some(

@@ -14,9 +14,10 @@ function countInSync({ worldView }: RunEnd<State>): number {
 }
 
 const tellReplicas: ResultTeller<State> = (changed, without) => {
+  if (listPartitions(changed.worldView).size !== listPartitions(without.worldView).size) return null;
   const args = { now: countInSync(changed), before: countInSync(without) };
   return args.now === args.before
-    ? { key: 'answer.partition.same', args: {} }
+    ? { key: 'answer.partition.same', args: {}, comparesRuns: true }
     : { key: 'answer.partition.in-sync', args };
 };
 

@@ -9,8 +9,8 @@ function listLeaders({ running }: RunEnd<State>) {
   return running.filter(({ state }) => leads(state)).map(({ node }) => node);
 }
 
+/** A queue without a leader states its missing majority as a condition. */
 export const rabbitmqResult = singleBrokerResult<State>(
   (changed, without) =>
-    tellHolder('leader', listLeaders(changed), listLeaders(without)) ??
-    metricResult('messagesHandledAgain')(changed, without),
+    tellHolder('leader', listLeaders(changed), []) ?? metricResult('messagesHandledAgain')(changed, without),
 );

@@ -37,7 +37,6 @@ function trace(key: string, tracers: Tracers): UnitTrace {
       if (event.process !== 'kv') return entry?.carries(send, event, worldView) ?? false;
       return (event.node === client || send.to === client) && sequenceIn(send.message) === sequence;
     },
-    endsAtSender: true,
     verdict: () =>
       valueRead ? { en: `It reads ${valueRead}, after {delay}.`, zh: `读到 ${valueRead}，用时 {delay}。` } : undefined,
     view: () => entry?.view?.(),

@@ -43,8 +43,6 @@ export const paxosResult: ResultTeller<State> = (changed, without) => {
   const [outcome = null, before = null] = [changed, without].map(({ agreement }) => agreement?.value);
   const unlearnt = outcome === null && changed.metric('firstChosenMs') === null && findChosen(changed.worldView);
   if (unlearnt) return { key: 'answer.outcome.unlearnt', args: { outcome: unlearnt } };
-  const missing = outcome === null && findMissingAcceptors(changed.worldView);
-  if (missing) return { key: `answer.outcome.${missing.why}`, args: missing };
   const rivals = listRivals(changed);
   if (outcome === null && rivals.length > 1) return { key: 'answer.outcome.duel', args: { nodes: rivals } };
   if (outcome === null) return { key: 'answer.outcome.none', args: {} };
@@ -53,5 +51,5 @@ export const paxosResult: ResultTeller<State> = (changed, without) => {
   const nodes = listUninformed(changed);
   if (nodes.length > listUninformed(without).length) return { key: 'answer.outcome.unknown', args: { outcome, nodes } };
   const form = before === null ? 'first' : outcome === before ? 'same' : 'new';
-  return { key: `answer.outcome.${form}`, args: { outcome, before } };
+  return { key: `answer.outcome.${form}`, args: { outcome, before }, comparesRuns: form !== 'first' };
 };

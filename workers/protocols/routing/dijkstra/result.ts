@@ -2,6 +2,9 @@ import type { ResultTeller } from '../../../core/model/result.ts';
 import { tableGet } from '../../../core/util/table.ts';
 import type { State } from './state.ts';
 
+/** More changed distances are only counted. */
+const OTHERS_NAMED = 5;
+
 const distanceTo = ({ labels }: State, node: string): number | null => tableGet(labels, node)?.distance ?? null;
 
 function pathTo(state: State, node: string): string[] {
@@ -29,8 +32,12 @@ export const dijkstraResult: ResultTeller<State> = (changed, without) => {
   // That a crashed node is out of reach says less than a longer way around it.
   if (farthest && !lost.some((node) => changed.worldView.isUp(node))) {
     const path = pathTo(now.state, farthest.to);
-    const key = isNew ? 'answer.distance.farthest' : 'answer.distance.path';
-    return { key, args: { from, ...farthest, before: farthest.before ?? '∞', path } };
+    const args = { from, ...farthest, before: farthest.before ?? '∞', path };
+    if (isNew) return { key: 'answer.distance.farthest', args };
+    const others = moved.flatMap(({ to }) => (to !== farthest.to && changed.worldView.isUp(to) ? to : []));
+    const form = others.length === 0 ? null : others.length > OTHERS_NAMED ? 'many' : 'others';
+    return { key: 'answer.distance.path', args: { ...args, form, others, more: others.length } };
   }
-  return { key: lost.length > 0 ? 'answer.route.none' : 'answer.distance.same', args: { from, to: lost } };
+  if (lost.length > 0) return { key: 'answer.route.none', args: { from, to: lost } };
+  return { key: 'answer.distance.same', args: { from }, comparesRuns: true };
 };

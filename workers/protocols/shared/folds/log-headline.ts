@@ -12,8 +12,6 @@ import { emptyNumberMap, numberMapGet, numberMapSet, type NumberMap } from '../.
 import type { Election } from '../charts/leadership.ts';
 import { numberKey } from '../streams/message-id.ts';
 import { reachableNodes } from './reach.ts';
-import { findMissingQuorum } from './quorum.ts';
-import type { AnswerSentence } from '../../../core/model/presentation/answer.ts';
 
 type Cluster = {
   readonly protocol: string;
@@ -289,19 +287,10 @@ function listVoters({ running, agreement }: RunEnd): NodeId[] {
   return [...new Set([...votersOld, ...voters])].sort();
 }
 
-/** Counts the missing majority only if the running servers agree on the voters. */
-function tellNoLeader({ protocol }: Cluster, { worldView, running }: RunEnd): AnswerSentence {
-  const servers = worldView.nodes.filter((node) => worldView.config(node, protocol) !== undefined);
-  const [voters = servers, ...others] = running.flatMap(({ view }) => (view.voters?.length ? [view.voters] : []));
-  const isAgreed = others.every((other) => other.join() === voters.join());
-  const missing = isAgreed && findMissingQuorum(worldView, voters, servers);
-  return missing ? { key: `answer.majority.${missing.why}`, args: missing } : { key: 'answer.majority.none', args: {} };
-}
-
 function logResult(cluster: Cluster): ResultTeller {
   return (changed, without) => {
     const [node = null, before = null] = [changed, without].map(({ agreement }) => agreement?.value);
-    if (node === null) return tellNoLeader(cluster, changed);
+    if (node === null) return { key: 'answer.majority.none', args: {} };
     const role = changed.running.find((each) => each.node === node)?.view.role;
     const stale = changed.running.find((other) => other.node !== node && other.view.role === role)?.node;
     if (stale !== undefined) return { key: 'answer.majority.two', args: { node, before: stale } };

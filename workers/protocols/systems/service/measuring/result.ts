@@ -14,12 +14,10 @@ export const serviceResult: ResultTeller<State> = (changed, without) => {
   const { worldView } = changed;
   // A part that an edit has removed or renamed is not down.
   const parts = new Set(worldView.nodes.map((node) => configOf(service, worldView, node)?.part));
-  const counts = before
+  const [only, other] = [...new Set(before)]
     .filter((part) => parts.has(part))
-    .map((part) => ({ part, count: count(now, part), before: count(before, part) }));
-  const change = (each: (typeof counts)[number]): number => Math.abs(each.count - each.before);
-  const gone = counts.find((each) => each.count === 0);
-  if (gone) return { key: 'answer.instances.none', args: gone };
-  const [most] = counts.filter(change).sort((a, b) => change(b) - change(a));
-  return most ? { key: 'answer.instances', args: most } : null;
+    .map((part) => ({ part, count: count(now, part), before: count(before, part) }))
+    .filter((each) => each.count !== each.before);
+  // A part without any instance states that as its condition, and of several parts none stands for the others.
+  return only && !other && only.count > 0 ? { key: 'answer.instances', args: only } : null;
 };

@@ -1,14 +1,11 @@
-/** Answers what the change between two tapes has done, and why. */
+/** Answers what the change between two tapes has done. */
 import type { Address } from '../../core/model/intervention.ts';
-import type { FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
 import { kernelBefore } from '../../core/tape/replay.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
-import { Fates } from '../follow/units.ts';
-import { answerChange, type Answered } from '../answer/answer.ts';
-import { dropsSuggested, findParting } from '../answer/branches.ts';
 import { BEGINNING } from '../runs/run.ts';
-import { findCause } from './harm.ts';
+import { answerChange, type Answered } from './answer.ts';
+import { dropsSuggested, findParting } from './branches.ts';
 
 /**
  * @param asked the scenario's suggestion and the moment of its action, if its question is about these two runs
@@ -18,15 +15,11 @@ export function* answerTapes(
   unchanged: Tape,
   changed: Tape,
   asked: { readonly suggestion: Suggestion; readonly from: Address } | null,
-  wording: FamilySteps,
 ): Pausable<Answered & { readonly isSuggested: boolean }> {
   const from = asked?.from ?? findParting(unchanged.setup, changed.setup) ?? BEGINNING;
   const dropping = asked?.suggestion.in === 'A' && asked.suggestion.compares ? unchanged : changed;
   const isSuggested = asked !== null && (yield* dropsSuggested(dropping, asked.suggestion, from));
   const starts = [yield* kernelBefore(unchanged, from.time), yield* kernelBefore(changed, from.time)] as const;
   const kernels = [unchanged.readFrom(starts[0].world), changed.readFrom(starts[1].world)] as const;
-  if (isSuggested) return { ...(yield* answerChange(kernels, from, asked.suggestion)), isSuggested };
-  const fates = [new Fates(kernels[0]), new Fates(kernels[1])] as const;
-  const answered = yield* answerChange(kernels, from);
-  return { ...answered, ...(yield* findCause([unchanged, changed], fates, answered, wording)), isSuggested };
+  return { ...(yield* answerChange(kernels, from, isSuggested ? asked.suggestion : {})), isSuggested };
 }
