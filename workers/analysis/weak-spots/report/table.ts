@@ -77,7 +77,8 @@ function describeLength(spot: Spot, baseline: Baseline, language: Language): str
   if (recoversAfterMs === null) return text('spots.length.lasts');
   if (outageMs === 0) return text('spots.length.none');
   const time = formatTime(outageMs);
-  return mendsItself ? text('spots.length.of', { time, length: formatTime(forMs) }) : time;
+  const length = formatTime(forMs);
+  return mendsItself && time !== length ? text('spots.length.of', { time, length }) : time;
 }
 
 /** `Harmed by each part alone: mq 109, others 0` */
