@@ -68,7 +68,7 @@ test('two duplicated Raft servers become voters, and two selected ones crash or 
   await expect(selectedNodes(page)).toHaveText([/S4/, /S5/], WORK);
   await expect(link(page, 'S4–S5').or(link(page, 'S5–S4'))).toBeAttached();
   await page.keyboard.press('Escape');
-  await expect(keySteps(page)).toContainText('a majority is now 3 of 5', WORK);
+  await expect(keySteps(page)).toContainText(/S5 (is|are) added and linked/, WORK);
   await goTo(page, '1s');
   await selectNodes(page, node(page, 'S1'), node(page, 'S2'));
   await button(page, 'Crash').click();

@@ -39,7 +39,7 @@ test('Raft grows from three to five, commits after two crashes, and opens so fro
   await openScenario(page, 'raft-small', '500ms');
   await button(page, 'Add a server').dblclick();
   await expect(node(page, 'S5')).toBeInViewport(WORK);
-  await expect(keySteps(page)).toContainText('a majority is now 3 of 5', WORK);
+  await expect(keySteps(page)).toContainText(/S5 (is|are) added and linked/, WORK);
   await expect(answerCard(page)).toContainText('S1, S2, S3, S4, S5', WORK);
   await goTo(page, '1s');
   await pressFor(page, 'S1', 'Crash');
@@ -129,7 +129,7 @@ test('in a system, instances join and leave at the playhead, and stay so when a 
   await pressFor(page, 'billing-1', 'Add a server');
   await expect(node(page, 'billing-3')).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(keySteps(page)).toContainText('billing-3 is a member of billing, but has no partition', WORK);
+  await expect(keySteps(page)).toContainText('A new member joins billing, and a rebalance begins.', WORK);
   await expect(page.getByText('Capacity and weak spots ignore servers')).toBeVisible();
   await goTo(page, '2s');
   await pressFor(page, 'api-2', 'Remove');
