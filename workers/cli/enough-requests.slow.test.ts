@@ -105,3 +105,42 @@ test('a fault that is planned to outlast the scenario leaves no gap', async () =
   const file = shop('count: 2', 'events: [{ at: 1s, crash: pay-1, for: 60s }]\nuntil: 4s');
   expect(await judge(file, 'done > 0')).toMatchObject({ status: 0, verdict: { met: true } });
 });
+
+test.each([
+  [
+    'an overload that a short run does not show',
+    'users: { is: clients, rate: 21/s, calls: api }, api: { is: service, workers: 1, work: 50ms, distribution: constant }',
+    'until: 10s',
+    'delayP99Ms < 2s',
+  ],
+  [
+    'slow errors',
+    `users: { is: clients, rate: 20/s, calls: { api/a: 90%, api/b: 10% } },
+      api: { is: service, workers: 20, endpoints: { a: [{ work: 5ms }], b: [{ work: 600ms, errors: 100% }] } }`,
+    'until: 20s',
+    'delayP99Ms < 100',
+  ],
+  [
+    'clients that start after the end',
+    'users: { is: clients, rate: 10/s, calls: api }, batch: { is: clients, start: 15s, calls: api }, api: service',
+    'until: 10s',
+    'reliability >= 90%',
+  ],
+  [
+    'a hang that stops a closed loop',
+    'users: { is: clients, users: 2, think: 10ms, calls: api, timeout: 0 }, api: service',
+    'events: [{ at: 5s, pause: api }], until: 10s',
+    'reliability >= 99%',
+  ],
+])('a figure that holds is not met beside %s', async (_title, parts, more, expectation) => {
+  const { status, verdict } = await judge(
+    temporaryFile('design.yaml', `{ parts: { ${parts} }, ${more} }`),
+    expectation,
+  );
+  expect([status, verdict.met]).toEqual([1, false]);
+  expect(verdict.incomplete).toMatchSnapshot();
+});
+
+test('a count is not compared with a percentage', async () => {
+  expect((await say(['run', shop('work: 1ms'), '--expect', 'failed<1%'])).status).toBe(2);
+});

@@ -87,6 +87,8 @@ function describeEarlyEnd(kernel: Kernel, end: End): string | null {
   }
   const { processes, workload } = setup.scenario;
   const lastRequest = workload.reduce((latest, request) => Math.max(latest, request.time), endOfLoad(processes));
+  const lastStart = Math.max(0, ...processes.map(({ config }) => Number(config['start']) || 0));
+  if (lastStart >= end.until && lastStart > 0) return `${ends}, but some of its load starts at ${seconds(lastStart)}.`;
   if (lastRequest > end.until) return `${ends}, but its load is described up to ${seconds(lastRequest)}.`;
   const usual = usualEnd(setup.scenario);
   const hasEventsLeft = (kernel.nextTime ?? Infinity) <= nextEventBy(kernel, usual);

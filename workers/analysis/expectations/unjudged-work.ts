@@ -2,6 +2,7 @@
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { judgeExpectations, parseExpectation } from '../../core/model/expectation.ts';
 import { MILLISECOND, TIME_MAX, type Nanoseconds } from '../../core/model/time.ts';
+import { addDelays } from '../../core/model/work/delays.ts';
 import { advance, judge } from '../../core/model/work/judge.ts';
 import { measureWork, type Outcomes } from '../../core/model/work/measure.ts';
 import type { GroupReading } from '../../core/model/work/reading.ts';
@@ -40,6 +41,28 @@ function hasHiddenQueue({ worldView, setup }: Kernel, expectation: string): bool
   return isDown || nodes.some((node) => worldView.isPaused(node));
 }
 
+/** Delays leave errors out, so that quick refusals do not flatter them. Slow errors must not be hidden that way. */
+function hidesSlowErrors(text: string, own: readonly GroupReading[]): boolean {
+  const { figure } = parseExpectation(text)!;
+  if (!figure.startsWith('delay')) return false;
+  const outcomes = own.map(({ whole, tally }) => ({ ...whole, delays: addDelays(whole.delays, tally.errorDelays) }));
+  const meets = (all: readonly Outcomes[]): boolean =>
+    judgeExpectations([text], () => lookUp(measureWork(all, { from: 0, to: 0 }), figure) as number | null)[0]!.met;
+  return meets(own.map(({ whole }) => whole)) && !meets(outcomes);
+}
+
+/** Clients that wait for their answers send no more, so a hang of any length counts only once for each. */
+function endsStalled(text: string, own: readonly GroupReading[]): boolean {
+  const isAverage = /^(delay|reliability|onTime)/.test(parseExpectation(text)!.figure);
+  return (
+    isAverage &&
+    own.some(
+      ({ whole, recent, periods }) =>
+        whole.overdue > 0 && recent.done === 0 && periods.some(({ state, to }) => state === 'stalled' && to === null),
+    )
+  );
+}
+
 /** Warnings for the expectations that hold only because work that still waits is not counted. */
 export function listUnjudgedWork(kernel: Kernel, time: Nanoseconds) {
   const { scenario } = kernel.setup;
@@ -52,9 +75,17 @@ export function listUnjudgedWork(kernel: Kernel, time: Nanoseconds) {
       .map((group) => ({ ...group, isInHeadline: isCounted && !group.detail }));
   });
   const report = kernel.folds.report(kernel.world, time)!;
+  const readingsOf = (text: string) => {
+    const { group } = parseExpectation(text)!;
+    return readings.filter(({ name, isInHeadline }) => (group === null ? isInHeadline : name === group));
+  };
+  const listWhere = (isSo: typeof endsStalled, reason: string) =>
+    scenario
+      .expect!.filter((text) => isSo(text, readingsOf(text)))
+      .map((expectation) => ({ text: `"${expectation}" ${reason}.`, expectation }));
   const undecided = scenario.expect.filter((text) => {
-    const { group, figure, bound } = parseExpectation(text)!;
-    const own = readings.filter(({ name, isInHeadline }) => (group === null ? isInHeadline : name === group));
+    const { figure, bound } = parseExpectation(text)!;
+    const own = readingsOf(text);
     const limit = figure.startsWith('delay') ? Number(bound) * MILLISECOND : Infinity;
     const outcomes = own.map((reading) => failLongWaits(reading, limit, time));
     const ofOutage = own.some((reading) => hidesOutage(reading, time)) && {
@@ -80,6 +111,8 @@ export function listUnjudgedWork(kernel: Kernel, time: Nanoseconds) {
       text: `"${expectation}" holds only without the work that still waits at the end. Run for longer.`,
       expectation,
     })),
+    ...listWhere(hidesSlowErrors, 'is missed if requests that end in an error count with their waits'),
+    ...listWhere(endsStalled, 'cannot be judged: the run ends while its work is stalled'),
     ...unjudged.map(({ name }) => ({
       text: `All the work of ${name} still waits at the end, and was not judged. Run for longer.`,
     })),

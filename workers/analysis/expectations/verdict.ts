@@ -2,6 +2,7 @@
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { isOfRealProcesses } from '../../core/kernel/protocols.ts';
 import type { JudgedExpectation } from '../../core/model/expectation.ts';
+import { SATURATED } from '../../core/model/presentation/system.ts';
 import { writeDuration, type Nanoseconds } from '../../core/model/time.ts';
 import { PAUSE_EVENTS, type Pausable } from '../../core/tape/tape.ts';
 import { isRecorded, judgeRun } from '../figures.ts';
@@ -46,16 +47,43 @@ export function* listDiluted({ setup }: Kernel, time: Nanoseconds): Pausable<Gap
     }));
 }
 
+/** A longer run is this many times as long, within so many events. */
+const LONGER = { times: 20, events: 300_000 } as const;
+
+function isSaturated({ folds, world }: Kernel, time: Nanoseconds): boolean {
+  const { saturations = [] } = folds.system(world, 'whole', folds.report(world, time)!) ?? {};
+  const isBusy = folds.conditions(world, time).some(({ kind, to }) => kind === 'all-busy' && to === null);
+  return isBusy || saturations.some(({ load }) => load >= SATURATED);
+}
+
+/** Every seed begins with empty queues. So where a part is nearly saturated, only a longer run shows that one grows. */
+function* listUnsteady(kernel: Kernel, time: Nanoseconds, judged: readonly JudgedExpectation[]): Pausable<Gap[]> {
+  const { scenario, registry, interventions } = kernel.setup;
+  const met = judged.flatMap(({ text, met: holds }) => (holds ? text : []));
+  const averages = listAbout(/^(reliability|onTime|delay)/, met);
+  const times = Math.min(LONGER.times, Math.floor(LONGER.events / kernel.world.event));
+  if (averages.length === 0 || times < 2 || !isSaturated(kernel, time)) return [];
+  const end = { until: times * scenario.horizon, events: Infinity, atQuiescence: false };
+  const longer = yield* runToEnd({ scenario, registry }, end, interventions);
+  return judgeRun(longer, measuredAt(longer, end))
+    .filter((each) => averages.includes(each.text) && each.value !== null && !each.met)
+    .map(({ text }) => ({
+      text: `A part is nearly saturated, and "${text}" is missed in a longer run (until: ${writeDuration(end.until)}).`,
+      expectation: text,
+    }));
+}
+
 /** @param isSeedGiven the user asks about this one run, so no further seed runs */
 export function* findVerdict(kernel: Kernel, end: End, isSeedGiven: boolean): Pausable<Verdict> {
   const time = measuredAt(kernel, end);
   const judged = judgeRun(kernel, time);
   const diluted = yield* listDiluted(kernel, time);
-  const gaps = [...listScenarioGaps(kernel.setup), ...listRunGaps(kernel, end), ...diluted].filter(
+  const isSampled = isSimulated(kernel);
+  const unsteady = isSampled && !isSeedGiven ? yield* listUnsteady(kernel, time, judged) : [];
+  const gaps = [...listScenarioGaps(kernel.setup), ...listRunGaps(kernel, end), ...diluted, ...unsteady].filter(
     ({ expectation }) => !judged.some(({ text, met }) => text === expectation && !met),
   );
   const run = { ...sampleRun(kernel, time, judged), seed: kernel.setup.seed };
-  const isSampled = isSimulated(kernel);
   const own = judged.map((each) => withGaps(isSampled ? withCount(each, run) : each, gaps));
   const open = isSeedGiven ? [] : own.filter((each) => each.met && isUncertain(each, run)).map(({ text }) => text);
   // A limit of events has ended this run at a time, which is what the others have to share.

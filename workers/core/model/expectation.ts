@@ -51,6 +51,8 @@ function parseBound(text: string, figure: string): number | string | null {
     const duration = parseDuration(text);
     return duration === null ? null : duration / MILLISECOND;
   }
+  // "failed < 1%" would be a count below 0.01.
+  if (/^(offered|done|late|failed|overdue|pending|outages)$/.test(figure)) return null;
   return unit === '%' && figure.endsWith('Percent') ? readBareNumber(digits) : readQuantity(text, 'share');
 }
 

@@ -45,6 +45,8 @@ export const SAMPLE_MIN = 20;
 export type Tally = Totals & {
   /** The last `SAMPLE_MIN` units that have ended, the oldest first. */
   readonly lastEnded: EndedUnit[];
+  /** How long the errors took that `delays` leaves out. */
+  readonly errorDelays: DelaySamples;
   readonly history: Readonly<History>;
   /** The longest time between two units that were done. */
   readonly pauseMax: Nanoseconds;
@@ -68,18 +70,27 @@ export function windowStart(time: Nanoseconds, window: Nanoseconds): Nanoseconds
 
 export function emptyTally(terms: Terms, now: Nanoseconds): Tally {
   const history = emptyHistory(terms, now);
-  return copyTally({ ...noTotals, lastEnded: [], history, pauseMax: 0, slots: [], offeredIn: [], failedIn: [] });
+  return copyTally({
+    ...noTotals,
+    lastEnded: [],
+    errorDelays: noDelays,
+    history,
+    pauseMax: 0,
+    slots: [],
+    offeredIn: [],
+    failedIn: [],
+  });
 }
 
 /** Copies field by field, so that all tallies have one hidden class. */
 export function copyTally(tally: Tally): Tally {
-  const { offered, done, late, failed, pauseMax, slots } = tally;
+  const { offered, done, late, failed, errorDelays, pauseMax, slots } = tally;
   const delays = copyDelays(tally.delays, slots.at(-1)?.delays);
   const offeredIn = tally.offeredIn.slice();
   const failedIn = tally.failedIn.slice();
   const history = copyHistory(tally.history);
   const lastEnded = tally.lastEnded.slice();
-  return { offered, done, late, failed, delays, lastEnded, history, pauseMax, slots, offeredIn, failedIn };
+  return { offered, done, late, failed, delays, lastEnded, errorDelays, history, pauseMax, slots, offeredIn, failedIn };
 }
 
 /**
@@ -156,6 +167,7 @@ export class TallyDraft {
     this.#countFailed(since, count);
     const delay = how === 'timeout' || this.isOverdue(units) ? this.#now - since : null;
     if (delay !== null) this.#countDelay(delay, count);
+    else if (how === 'error') tally.errorDelays = withDelay(tally.errorDelays, this.#now - since, count);
     this.#remember(false, delay, count);
     recordEnd(tally.history, units, count, how === 'loss' ? 'lost' : 'failed', this.#now);
   }
