@@ -15,7 +15,7 @@ import {
 /** In seeds and events, not in seconds, so that every machine gives the same verdict. */
 const BUDGET = { seeds: 2000, events: 3_000_000 } as const;
 /** For requests that sharpen a verdict, but that it can do without. */
-const SPARE_BUDGET = { seeds: 200, events: 300_000 } as const;
+export const SPARE_BUDGET = { seeds: 200, events: 300_000 } as const;
 /** A close call gets up to this multiple of the needed requests. */
 const CLOSE_CALL = 5;
 /** After so many seeds it shows whether the budget can suffice. */
@@ -26,11 +26,12 @@ type Spent = { readonly seeds: number; readonly events: number };
 const shareOfBudget = (spent: Spent, budget: Spent): number =>
   Math.max(spent.seeds / budget.seeds, spent.events / budget.events);
 
-function wantsMore(text: string, sample: Sample, spent: Spent): boolean {
+function wantsMore(text: string, sample: Sample, spent: Spent, spareEvents?: number): boolean {
   const [count, needed] = [countSample(text, sample), countNeeded(text)];
-  const hasSpare = shareOfBudget(spent, SPARE_BUDGET) < 1;
+  const hasSpare = shareOfBudget(spent, { ...SPARE_BUDGET, events: spareEvents ?? SPARE_BUDGET.events }) < 1;
   if (allowsNone(text)) return count < needed && hasSpare && judgeSample(text, sample, spent.seeds).met;
   if (count >= needed) return hasSpare && count < CLOSE_CALL * needed && isClose(text, sample);
+  if (spareEvents !== undefined) return hasSpare;
   const used = shareOfBudget(spent, BUDGET);
   const isHopeless = spent.seeds >= SEEDS_TO_FORECAST && (count + 3) / used < needed / 2;
   return used < 1 && !isHopeless;
@@ -51,11 +52,13 @@ function describeShortage({ text, met, sample }: JudgedExpectation): string | nu
 /**
  * Judges expectations on the first run and as many further ones as each needs.
  * @param texts expectations for which the first run has a sample
+ * @param spareEvents the only budget, if given. To run out of it fails no expectation
  */
 export function* judgeOverSeeds(
   texts: readonly string[],
   first: SampledRun & { readonly seed: number },
   runSeed: (seed: number) => Pausable<SampledRun>,
+  spareEvents?: number,
 ): Pausable<JudgedExpectation[]> {
   const all = texts.map((text) => ({ text, sample: first.sample(text)!, seeds: 1 }));
   let spent = { seeds: 1, events: 0 };
@@ -63,7 +66,7 @@ export function* judgeOverSeeds(
   let open = all;
   while (problem === null) {
     const soFar = spent;
-    open = open.filter(({ text, sample }) => wantsMore(text, sample, soFar));
+    open = open.filter(({ text, sample }) => wantsMore(text, sample, soFar, spareEvents));
     if (open.length === 0) break;
     const seed = first.seed + spent.seeds;
     const run = yield* runSeed(seed);
@@ -77,7 +80,8 @@ export function* judgeOverSeeds(
   }
   return all.map((each) => {
     const judged = judgeSample(each.text, each.sample, each.seeds);
-    const incomplete = problem !== null && judged.met && open.includes(each) ? problem : describeShortage(judged);
+    const shortage = spareEvents === undefined ? describeShortage(judged) : null;
+    const incomplete = problem !== null && judged.met && open.includes(each) ? problem : shortage;
     return incomplete === null ? judged : { ...judged, met: false, incomplete };
   });
 }

@@ -14,7 +14,7 @@ const neededFor = (share: number): number => Math.ceil(Number((3 / (1 - share)).
 const NEARLY_ALL = 0.999;
 const HARM = /^(failed|late|staleReads|writesRepeated|dropped\w+|\w+(Lost|Dropped|Refused))$/;
 
-const isShare = ({ figure }: Expectation): boolean => shareFields.some((field) => field === figure);
+export const isShare = ({ figure }: Expectation): boolean => shareFields.some((field) => field === figure);
 const percentileOf = ({ figure }: Expectation): number => Number(/^delayP(\d+)Ms$/.exec(figure)?.[1]);
 
 /** Whether a single bad request misses the expectation, as with `failed == 0` or `reliability >= 100%`. */

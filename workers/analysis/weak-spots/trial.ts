@@ -32,6 +32,7 @@ import { forkKernel, type Runnable } from '../runs/run.ts';
 import { DURATION_STEP, listMissed, readMetric, runPeriod, runUntil, startKernel } from './period.ts';
 import { costOf, failedShareOf, findMostHarmed } from './report/shares.ts';
 import { describeCause, listLongest, repeatsFailure } from './cause.ts';
+import { measureShares } from './expected-shares.ts';
 import { severityOf } from './report/ranking.ts';
 import type { TrialState } from './system/counters.ts';
 import { countPendingInstances, withSpareNodes } from './system/faults.ts';
@@ -169,6 +170,9 @@ function underShorterDeadlines(work: RunRecord, otherWork: RunRecord, findings: 
 const isAboutMomentaryFigure = (expectation: string): boolean =>
   /^(state|instances|waiting|pending|overdue)$/.test(parseExpectation(expectation)!.figure);
 
+const isAboutSpeed = (expectation: string): boolean =>
+  /^(delay|throughput)/.test(parseExpectation(expectation)!.figure);
+
 /** The last unhealthy state of the run and of each group. An outage can end before the repair, or begin after it. */
 function statesSince({ periods }: WorkReport, from: Nanoseconds): Figures {
   const since = periods.filter(({ to }) => (to ?? Infinity) > from);
@@ -185,8 +189,13 @@ function judgeExpectations(
   const missed = listMissed(kernel, until, figuresDuring(readFigures(kernel, until), findings));
   const missedInOutage = listMissed(kernel, until, statesSince(runUntil(kernel, until), baseline.fromMs * MILLISECOND));
   const missedDuring = [...new Set([...missedAtRepair, ...missedInOutage])].filter(isAboutMomentaryFigure);
+  const { expect = [] } = kernel.setup.scenario;
+  const shares = measureShares(expect, findings);
+  const isOnlySpeedMet = expect.length > 0 && expect.every(isAboutSpeed) && missed.length === 0;
   return {
     missed,
+    ...(shares.length > 0 && { shares }),
+    ...(isOnlySpeedMet && failedShareOf(findings) > 0.5 && { escapesExpectations: true }),
     ...(missed.some((text) => !baseline.missed.includes(text)) && { breaksExpectation: true }),
     ...(missedDuring.length > 0 && { missedDuring }),
   };
@@ -297,15 +306,25 @@ function tryAlone(
   return harms.sort((a, b) => b.harmed - a.harmed);
 }
 
+const periodOf = ({ baseline }: TrialTerms, { duration }: FailureTrial): Period => ({
+  from: baseline.fromMs * MILLISECOND,
+  to: baseline.fromMs * MILLISECOND + duration,
+});
+
+/** Only measures a failure's harm, and counts the events of its run. @throws InputError where the run halts */
+export function sampleFailure(subject: Runnable, terms: TrialTerms, trial: FailureTrial) {
+  const period = periodOf(terms, trial);
+  const kernel = fork(settle(subject, trial, period.from), trial.interventions);
+  const { spot } = measureHarm(kernel, terms, trial, measureUsual(subject, terms, trial), period);
+  return { spot, events: kernel.world.event };
+}
+
 /** `usual`: the run without the failure, if that is known. `skipsAlone`: no part's share is run by itself. */
 type Shortcuts = { readonly usual?: Usual | undefined; readonly skipsAlone?: true };
 
 /** @throws InputError where the run halts */
 export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureTrial, shortcuts: Shortcuts = {}): Spot {
-  const period = {
-    from: terms.baseline.fromMs * MILLISECOND,
-    to: terms.baseline.fromMs * MILLISECOND + trial.duration,
-  };
+  const period = periodOf(terms, trial);
   const kernel = fork(settle(subject, trial, period.from), trial.interventions);
   const usual = shortcuts.usual ?? measureUsual(subject, terms, trial);
   const { spot, stretches, until } = measureHarm(kernel, terms, trial, usual, period);

@@ -133,6 +133,16 @@ export type Fixes = {
   readonly rejected: readonly (Fix & { readonly verdict: 'worse' | 'no-help' | 'harms' })[];
 };
 
+/** The share that an expectation is about, during a failure: its `value` in `count` units of so many `seeds`. */
+export type ExpectedShare = {
+  readonly text: string;
+  readonly unit: HeadlineUnit;
+  readonly value: number;
+  readonly count: number;
+  readonly needed: number;
+  readonly seeds: number;
+};
+
 export type Spot = Failure & {
   /** Null without harm, and where there is nothing to state. `reason` is its text in English. */
   readonly cause: Cause | null;
@@ -187,6 +197,9 @@ export type Spot = Failure & {
   readonly missedDuring?: readonly string[];
   /** One of `missed` is met without any failure. */
   readonly breaksExpectation?: boolean;
+  readonly shares?: readonly ExpectedShare[];
+  /** Most work fails, and the expectations, which are only about delay or throughput, are all met. */
+  readonly escapesExpectations?: boolean;
   /** The first invariant that is violated, and the first check that reports lost data. */
   readonly violation: string | null;
   readonly loss: string | null;

@@ -1,18 +1,19 @@
 /** Weak spots in words. All results are plain text. */
 import type { Finding } from '../../../core/contract/effect.ts';
-import type { Baseline, Failure, Fix, Spot, WeakSpots } from '../../../core/contract/weak-spots.ts';
+import type { Baseline, ExpectedShare, Failure, Fix, Spot, WeakSpots } from '../../../core/contract/weak-spots.ts';
 import { parseExpectation } from '../../../core/model/expectation.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
 import { countBad, countDelayed } from '../../../core/model/work/counts.ts';
 import { FEW_UNITS, isSameGroup, isUnserved } from '../../runs/effect/effect.ts';
 import { countHarmed, formatTime, nameHarm, nameUnit, nameWork } from '../../runs/effect/words.ts';
-import { sortOut } from './ranking.ts';
+import { failsCheck, sortOut } from './ranking.ts';
 import { listRows } from './rows.ts';
 import { costOf, countFailed, findCost, findMostHarmed, listTold, missingOf, riseOf } from './shares.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
-import { formatShare } from '../../../core/util/share.ts';
+import { maxBy } from '../../../core/util/list.ts';
+import { formatReliability, formatShare } from '../../../core/util/share.ts';
 
 export type Language = keyof InEachLanguage;
 
@@ -29,6 +30,8 @@ export function nameCost(finding: Finding) {
   if (countDelayed(changed) === 0) return 'failed';
   return changed.failed <= without.failed ? 'late' : 'harmed';
 }
+
+const isPooled = ({ seeds }: ExpectedShare): boolean => seeds > 1;
 
 export class Sentences {
   readonly #text;
@@ -137,12 +140,16 @@ export class Sentences {
     return mendsItself && outageMs > 0 ? [this.#text('spots.effect.mends')] : [];
   }
 
-  /** Says what `reliability` is judged by, since `run` counts late work as done. */
-  missed(expectations: readonly string[]): string {
+  /** Says what `reliability` is judged by, since `run` counts late work as done, and what further seeds have shown. */
+  missed(expectations: readonly string[], { shares = [] }: Spot): string {
     const isOfReliability = (missed: string) => parseExpectation(missed)?.figure === 'reliability';
-    const told = expectations.map((missed) =>
-      isOfReliability(missed) ? this.#text('spots.effect.on-time', { missed }) : missed,
-    );
+    const told = expectations.map((missed) => {
+      const pooled = shares.filter(isPooled).find(({ text }) => text === missed);
+      if (!pooled) return isOfReliability(missed) ? this.#text('spots.effect.on-time', { missed }) : missed;
+      const { value, count, seeds } = pooled;
+      const unit = nameUnit(pooled.unit)[this.#language];
+      return this.#text('spots.effect.pooled', { missed, share: formatReliability(value, 2), count, unit, seeds });
+    });
     return this.#text('spots.effect.missed', { missed: told.join(', ') });
   }
 
@@ -168,7 +175,7 @@ export class Sentences {
       ...this.#effects(spot),
       ...this.#extent(spot),
       ...this.#recovery(spot),
-      ...(missed.length > 0 ? [this.missed(missed)] : []),
+      ...(missed.length > 0 ? [this.missed(missed, spot)] : []),
     ];
     return parts.join(this.#text('spots.effect.separator')) || this.#withoutHarm(spot);
   }
@@ -209,8 +216,14 @@ export class Sentences {
       .join(this.#text('spots.effect.separator'));
   }
 
-  /** The result in one sentence. */
+  /** The result in one sentence, and a warning if the check passes only because it does not look at failed work. */
   verdict(spots: WeakSpots['spots']): string {
+    const verdict = this.#worst(spots);
+    const isUncovered = !spots.some(failsCheck) && spots.some((spot) => spot.escapesExpectations && !spot.accepted);
+    return isUncovered ? this.#text('spots.verdict.uncovered', { verdict }) : verdict;
+  }
+
+  #worst(spots: WeakSpots['spots']): string {
     const [text, { outage }] = [this.#text, this.baseline];
     if (outage) {
       const state = text(`spots.state.${outage.state}`);
@@ -243,6 +256,14 @@ export class Sentences {
     return kinds.map((kind) => [this.#text(`spots.${kind}`, { count: sorted[kind].length }), sorted[kind]]);
   }
 
+  /** The share that rests on the fewest of the units that it needs. A check that fails anyway needs no more of them. */
+  #leastCount(spots: WeakSpots['spots']): string | false {
+    const shares = spots.flatMap((spot) => (spot.accepted ? [] : (spot.shares ?? [])));
+    const least = maxBy(shares, ({ count, needed }) => -count / needed);
+    if (!least || (spots.some(failsCheck) && !shares.some(isPooled))) return false;
+    return this.#text('spots.note.count', { ...least, unit: nameUnit(least.unit)[this.#language] });
+  }
+
   /** Notes on the method, and caveats about the result. */
   notes(spots: WeakSpots['spots']): string[] {
     const [text, { unit, fromMs, forMs, offered, eventsLeftOut, missed, outage }] = [this.#text, this.baseline];
@@ -253,6 +274,7 @@ export class Sentences {
       spots.some(({ alike }) => alike.length > 0) && text('spots.note.alike'),
       unit === 'time' && text('spots.note.time'),
       unit !== 'time' && offered < FEW_UNITS && text('spots.note.few', { count: offered, unit: this.#unit }),
+      this.#leastCount(spots),
     ];
     return [
       ...(outage ? [] : method),

@@ -18,7 +18,7 @@ export function missingOf({ group, without, with: changed }: Finding): number {
 
 export const costOf = (finding: Finding): number => missingOf(finding) + (1 - missingOf(finding)) * riseOf(finding);
 
-const firstOfEachGroup = (findings: readonly Finding[]): Finding[] =>
+export const firstOfEachGroup = (findings: readonly Finding[]): Finding[] =>
   findings.filter((each) => findings.find(({ group }) => isSameGroup(group, each.group)) === each);
 
 export const countFailed = (findings: readonly Finding[]): number =>

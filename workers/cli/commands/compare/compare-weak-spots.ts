@@ -22,10 +22,10 @@ import type { Context } from '../shared/context.ts';
 export type Design = ReturnType<typeof prepared> & { readonly name: string; readonly terminal: Terminal };
 type Side = { readonly name: string; readonly result: WeakSpotsResult; readonly sentences: Sentences };
 
-async function search({ name }: Design, own: Search, other: Search): Promise<Side> {
+async function search({ name }: Design, own: Search, other: Search, hasFurtherSeeds?: boolean): Promise<Side> {
   const otherWork = other.plans[0]!.terms.work;
   const plans = own.plans.map((each) => ({ ...each, terms: { ...each.terms, otherWork } }));
-  const result = await findWeakSpots({ ...own, plans });
+  const result = await findWeakSpots({ ...own, plans }, hasFurtherSeeds);
   return { name, result, sentences: new Sentences(result.baseline, 'en') };
 }
 
@@ -49,7 +49,9 @@ async function searchBoth([first, second]: readonly [Design, Design], options: W
   const ofSecond = await withMethod(own[0], method);
   const ofFirst = await withMethod(own[1], method);
   const b = await search(second, ofSecond, ofFirst);
-  return [b.result.interrupted ? b : await search(first, ofFirst, ofSecond), b] as const;
+  // With further seeds for only one design, a miss that both have would seem new or fixed.
+  const hasFurtherSeeds = b.result.spots.some(({ shares }) => shares?.some(({ seeds }) => seeds > 1));
+  return [b.result.interrupted ? b : await search(first, ofFirst, ofSecond, hasFurtherSeeds), b] as const;
 }
 
 /** Sets the weak spots of two designs side by side. @returns the status of `weak-spots` for the second */

@@ -78,7 +78,7 @@ test('one seed gives no interval, and is refused', async () => {
   });
 });
 
-const HANGS = ['--weak-spots', '--faults', 'pause', '--for', '2s'];
+const HANGS = ['--weak-spots', '--faults', 'pause', '--for', '2s', '--seeds', '1'];
 const withAds = (call: object) => ({ api: { is: 'service', steps: [{ call: 'ads', ...call }] }, ads: api });
 const patient = { ...users, rate: '20/s', timeout: '60s' };
 const designs = {

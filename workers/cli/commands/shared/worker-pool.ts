@@ -8,6 +8,7 @@ import { counterexample } from '../../../analysis/hunt/counterexample.ts';
 import { huntSeed } from '../../../analysis/hunt/hunt.ts';
 import type { SeedOutcome, Test } from '../../maelstrom/test.ts';
 import { measure } from '../../../analysis/sweep/measure.ts';
+import type { FurtherTerms } from '../../../analysis/weak-spots/further-trials.ts';
 import type { Spot, FailureTrial, TrialTerms, WeakSpotMethod } from '../../../core/contract/weak-spots.ts';
 import type { HuntOutcome, SweepMethod } from '../../../service/contract.ts';
 import type { FaultKind } from '../../../core/model/fault.ts';
@@ -57,6 +58,10 @@ function methodsOf(catalog: Catalog) {
       const { tryFailure } = await import('../../../analysis/weak-spots/trial.ts');
       return tryFailure({ scenario, registry: await ownRegistryFor(scenario, catalog) }, terms, trial);
     },
+    async tryFurtherSeeds(scenario: Scenario, terms: FurtherTerms, spots: readonly Spot[]) {
+      const { tryFurtherSeeds } = await import('../../../analysis/weak-spots/further-trials.ts');
+      return tryFurtherSeeds({ scenario, registry: await ownRegistryFor(scenario, catalog) }, terms, spots);
+    },
     async findFixes(scenario: Scenario, method: WeakSpotMethod, spots: readonly Spot[]) {
       const { findFixes } = await import('../../../analysis/weak-spots/system/fixes.ts');
       return findFixes({ scenario, registry: await registryFor(scenario, catalog) }, method, spots);
@@ -97,6 +102,7 @@ export function threads(script: string): WorkerPool {
       return pool.exec('planWeakSpots', args);
     },
     tryFailure: async (...args) => pool.exec('tryFailure', args),
+    tryFurtherSeeds: async (...args) => pool.exec('tryFurtherSeeds', args),
     findFixes: async (...args) => pool.exec('findFixes', args),
     test: async (test, seeds, report) => pool.exec('test', [test, seeds], { on: report }),
     shrinkTest: async (...args) => pool.exec('shrinkTest', args),

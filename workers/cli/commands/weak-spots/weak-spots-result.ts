@@ -65,6 +65,14 @@ const condition = object({
   from: amount,
   to: v.nullable(amount),
 });
+const expectedShare = object({
+  text: v.string(),
+  unit: v.picklist(headlineUnits),
+  value: probability,
+  count: whole,
+  needed: whole,
+  seeds: whole,
+});
 const fixFields = {
   text: v.string(),
   title: words,
@@ -114,6 +122,8 @@ const spotSchema = object({
   missed: texts,
   breaksExpectation: v.exactOptional(v.boolean()),
   missedDuring: v.exactOptional(texts),
+  shares: v.exactOptional(list(expectedShare, 10_000)),
+  escapesExpectations: v.exactOptional(v.boolean()),
   violation: v.nullable(v.string()),
   loss: v.nullable(v.string()),
   events: v.string(),

@@ -47,7 +47,7 @@ function describeMissed({ baseline, spots }: WeakSpotsResult, sentences: Sentenc
   return [...missed].map((expectation) => {
     const missing = checked.filter((spot) => spot.missed.includes(expectation));
     const count = `${missing.length} of ${spots.length} failures`;
-    return `It ${sentences.missed([expectation])} in ${count}, such as when ${sentences.failure(missing[0]!)}.`;
+    return `It ${sentences.missed([expectation], missing[0]!)} in ${count}, such as when ${sentences.failure(missing[0]!)}.`;
   });
 }
 

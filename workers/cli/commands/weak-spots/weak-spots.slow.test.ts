@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { Spot } from '../../../core/contract/weak-spots.ts';
 import { allSingleFaults } from '../../../core/model/fault.ts';
 import { separates } from '../../testing/separation-oracle.ts';
 import { say, temporaryFile } from '../../testing/terminal.ts';
@@ -239,4 +240,62 @@ test('all faults include the partition of a region', async () => {
 test('no fault hits a control plane or its links, which the file does not have', async () => {
   const { status, spots } = await find(pair('', ', restartBackOff: 1s'), '--for', '2s');
   expect([status, new Set(spots.map(({ target }) => target))]).toEqual([0, new Set(['api', 'users-api'])]);
+});
+
+describe('a share that a failure meets on too few requests', () => {
+  const CRASH = ['--faults', 'crash'];
+  /** With one instance down, a retry cannot mend an error. */
+  const twins = (errors: string, share = '99.9%'): string =>
+    `${pair(', timeout: 1s, retries: 1', `, count: 2, work: 10ms, errors: ${errors}`)}expect: [reliability >= ${share}]\nuntil: 10s`;
+
+  test('is judged with further seeds, also in shards, unless the seeds are given', async () => {
+    const alone = await find(twins('0.5%'), ...CRASH, '--seeds', '1');
+    expect(alone).toMatchObject({ status: 0, spots: [{ shares: [{ value: 1, needed: 3000, seeds: 1 }] }] });
+    const shards = [
+      await find(twins('0.5%'), ...CRASH, '--shard', '1/2'),
+      await find(twins('0.5%'), ...CRASH, '--shard', '2/2'),
+    ];
+    const [{ shares, missed, findings }] = shards[0]!.spots as [Spot];
+    expect([missed, findings]).toEqual([['reliability >= 99.9%'], alone.spots[0]!.findings]);
+    expect(shares![0]!.count).toBeGreaterThanOrEqual(3000);
+    expect(shares![0]!.value).toBeCloseTo(0.995, 2);
+    const files = shards.map(({ out }) => temporaryFile('shard.json', out));
+    const { status, out } = await say(['weak-spots', '--merge', ...files]);
+    expect(status).toBe(1);
+    expect(out).toMatchInlineSnapshot(`
+      "When api-1 crashes, requests take 18 ms on average instead of 10 ms.
+
+      failure        harms  how much       how long   condition
+      api-1 crashes  users  10 ms → 18 ms  no outage  api: callers still send to api-1, which cannot answer
+
+      It misses reliability >= 99.9% (on time during the failure: 99.58% of 3096 requests in 31 seeds) in 1 of 1 failures,
+      such as when api-1 crashes.
+      --verbose lists every failure, with its whole reason and the line that repeats it.
+      Faults tried: crash. The page uses --faults all.
+      Each failure begins at 3 s and is repaired after 5 s. Of equal instances and links, one is tried. Each failure was
+      judged on at least 3096 requests; reliability >= 99.9% takes 3000.
+      "
+    `);
+  });
+
+  test('passes on enough requests', async () => {
+    const { status, spots } = await find(twins('0%', '99%'), ...CRASH);
+    expect([status, spots[0]!.shares![0]!.count >= 300]).toEqual([0, true]);
+  });
+
+  test('gets no further seeds in a search that fails anyway', async () => {
+    const { status, spots } = await find(twins('0%'), ...CRASH, '--expect', 'delayP50Ms<1');
+    expect([status, spots[0]!.shares![0]!.seeds]).toEqual([1, 1]);
+  });
+});
+
+test('the verdict says so if most requests fail and only their delay is expected', async () => {
+  const file = temporaryFile('design.yaml', `${pair()}expect: [delayP50Ms < 500]\nuntil: 3s`);
+  const { status, out } = await say(['weak-spots', file, '--faults', 'crash']);
+  expect([status, out.split('\n\n')[0]]).toMatchInlineSnapshot(`
+    [
+      0,
+      "When api crashes, 100% of requests fail. The expectations are only about delay or throughput, and do not cover failures.",
+    ]
+  `);
 });

@@ -10,7 +10,14 @@ import {
 import { isBroken, rankSpots, sortOut } from '../../../analysis/weak-spots/report/ranking.ts';
 import { isFixable, listRows, methodOf } from '../../../analysis/weak-spots/report/rows.ts';
 import { Sentences } from '../../../analysis/weak-spots/report/sentences.ts';
-import type { FailureTrial, Fixes, Spot, WeakSpotMethod, WeakSpotPlan } from '../../../core/contract/weak-spots.ts';
+import type {
+  FailureTrial,
+  Fixes,
+  Spot,
+  WeakSpotMethod,
+  WeakSpotPlan,
+  WeakSpots,
+} from '../../../core/contract/weak-spots.ts';
 import { allSingleFaults, USUAL_DURATION } from '../../../core/model/fault.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { parseDuration } from '../../../core/model/time.ts';
@@ -27,6 +34,7 @@ import {
   seedsOf,
   shardOf,
   share,
+  withWorkerPool,
   type SearchOptions,
 } from '../shared/shards.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
@@ -165,20 +173,51 @@ export async function withMethod(search: Search, method: WeakSpotMethod): Promis
 
 export type Search = Awaited<ReturnType<typeof planSearch>>;
 
-/** Tries this shard's part of each seed's failures. */
-export async function findWeakSpots(search: Search): Promise<WeakSpotsResult> {
+/** What the trials have left open, and the expectations that they miss only for a time. */
+function listTrialGaps({ baseline, spots }: WeakSpots): string[] {
+  const sentences = new Sentences(baseline, 'en');
+  const checked = spots.filter(({ accepted }) => !accepted);
+  const untested = checked.filter(({ tested }) => !tested);
+  return [
+    ...untested.map((spot) => `Not tested: ${sentences.failure(spot)}. Raise --for or the load.`),
+    ...checked.flatMap((spot) =>
+      (spot.missedDuring ?? []).map((text) => `"${text}" is missed when ${sentences.failure(spot)}.`),
+    ),
+  ];
+}
+
+/** Judges the shares that rest on too few requests with further seeds, unless the user has chosen the seeds. */
+async function withFurtherSeeds(spots: readonly Spot[], { plans, method, options, context }: Search) {
+  const unchanged = { spots, gaps: [] };
+  if (options.seeds !== undefined || context.signal()?.aborted || !spots.some(({ shares }) => shares)) return unchanged;
+  const { scenario, trials, eventsPerTrial } = plans[0]!;
+  const terms = { method, eventsPerTrial, failures: trials.filter(({ failure }) => !failure.accepted).length };
+  context.terminal.progress?.('further seeds, for enough requests');
+  return (await withWorkerPool(context, async (pool) => pool.tryFurtherSeeds(scenario, terms, spots))) ?? unchanged;
+}
+
+/**
+ * Tries this shard's part of each seed's failures.
+ * @param hasFurtherSeeds by default only if the search would pass without them
+ */
+export async function findWeakSpots(search: Search, hasFurtherSeeds?: boolean): Promise<WeakSpotsResult> {
   const { scenario, registry, shard, seeds, written, plans, method, options, context } = search;
   const unwell = plans.find(({ terms }) => terms.baseline.outage);
   const { baseline } = (unwell ?? plans.find(({ terms }) => terms.baseline.missed.length > 0) ?? plans[0]!).terms;
   const all = unwell ? [] : plans.flatMap((plan) => plan.trials.map((trial) => ({ ...plan, trial })));
   const shardTrials = share({ first: 0, last: all.length - 1 }, shard).map((index) => all[index]!);
   const spots = await tryFailures(shardTrials, new Sentences(baseline, 'en'), context);
-  const ranked = rankSpots(spots);
+  const check = await describeCheck({ scenario, registry }, context);
+  const first = { baseline, total: all.length, spots };
+  const passes = !isBroken(first) && check.gaps.length + listTrialGaps(first).length === 0;
+  const further = (hasFurtherSeeds ?? passes) ? await withFurtherSeeds(spots, search) : { spots, gaps: [] };
+  const ranked = rankSpots(further.spots);
   const finished = options.fixes ? await withFixes(ranked, search) : ranked;
   return {
     weakSpots: 1,
     ...describeShard(scenario.id, { scenario, method }, seeds, shard),
-    ...(await describeCheck({ scenario, registry }, context)),
+    ...check,
+    gaps: [...new Set([...check.gaps, ...further.gaps])],
     total: all.length,
     tried: spots.length,
     ...((spots.length < shardTrials.length || context.signal()?.aborted) && { interrupted: true }),
@@ -189,14 +228,7 @@ export async function findWeakSpots(search: Search): Promise<WeakSpotsResult> {
 }
 
 export function weakSpotsStatus(result: WeakSpotsResult, options: WeakSpotsOptions, context: Context): number {
-  if (isBroken(result)) return 1;
-  const sentences = new Sentences(result.baseline, 'en');
-  const untested = result.spots.filter(({ tested, accepted }) => !tested && !accepted);
-  const gaps = untested.map((spot) => `Not tested: ${sentences.failure(spot)}. Raise --for or the load.`);
-  const missed = result.spots
-    .filter(({ accepted }) => !accepted)
-    .flatMap((spot) => (spot.missedDuring ?? []).map((text) => `"${text}" is missed when ${sentences.failure(spot)}.`));
-  return searchStatus(result, [...gaps, ...missed], options, context);
+  return isBroken(result) ? 1 : searchStatus(result, listTrialGaps(result), options, context);
 }
 
 /** Ranks the single failures of a scenario, or merges the results of shards. */
