@@ -119,11 +119,12 @@ export function program(
   for (const add of [addRunning, addSweep, addWeakSpots, addChecking, addMaelstrom, addTools]) add(adding);
   for (const each of root.commands) {
     if (!WITHOUT_RESULT.includes(each.name())) each.option('--json', 'print one JSON document');
-    if (CHECKING.includes(each.name()))
+    if (CHECKING.includes(each.name())) {
       each.option(
         '--strict',
         'exit status 1 also where there is nothing to check, or a check without expectations is incomplete',
       );
+    }
     watchUnusedOptions(each, terminal);
   }
   return root;
@@ -267,7 +268,7 @@ function withFailureFlags(command: Command): Command {
   return command
     .option(
       '--faults <kinds>',
-      'what is tried; there are also errors, deploy, burst, all (these seven) and partition',
+      'what is tried; there are also errors, deploy, burst, partition and all',
       singleFaults.join(','),
     )
     .option('--fixes', 'for a system: try remedies against each weak spot, and show those that help')

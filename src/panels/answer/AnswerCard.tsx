@@ -100,25 +100,33 @@ function Actions({ runs, asked, followed, acted }: StoryProps & { readonly acted
   );
 }
 
-/** The steps and outcome of the followed request or message, or else the steps and answer of the last action. */
+/** The steps and outcome of the followed request or message. */
+function drawFollowed({
+  session,
+  followed,
+  runs,
+}: Pick<StoryProps & Props, 'session' | 'runs'> & {
+  readonly followed: Exclude<StoryProps['followed'], null>;
+}): ReactNode {
+  const beside = runs.find((run) => run.session !== session);
+  return (
+    <KeyStepList
+      session={session}
+      actedAt={followed?.unit.since ?? 0}
+      answers={[]}
+      followed={followed}
+      footer={followed && <FollowFooter session={session} followed={followed} />}
+    >
+      {followed ? <Fate session={session} followed={followed} /> : <Paragraph session={session} answer={undefined} />}
+      {followed?.sentBy && beside ? <FateBeside session={session} followed={followed} beside={beside.session} /> : null}
+    </KeyStepList>
+  );
+}
+
+/** The story of the followed request or message, or else the steps and answer of the last action. */
 function Story({ session: focused, followed, runs, asked, compareSettings }: StoryProps & Props): ReactNode {
-  if (followed !== null) {
-    const beside = runs.find(({ session }) => session !== focused);
-    return (
-      <KeyStepList
-        session={focused}
-        actedAt={followed?.unit.since ?? 0}
-        answers={[]}
-        followed={followed}
-        footer={followed && <FollowFooter session={focused} followed={followed} />}
-      >
-        {followed ? <Fate session={focused} followed={followed} /> : <Paragraph session={focused} answer={undefined} />}
-        {followed?.sentBy && beside ? (
-          <FateBeside session={focused} followed={followed} beside={beside.session} />
-        ) : null}
-      </KeyStepList>
-    );
-  }
+  // A call, so that the list keeps its place in the tree, and with it the focus.
+  if (followed !== null) return drawFollowed({ session: focused, followed, runs });
   const { session, answer, isOfPair } = asked;
   const value = valueOf(answer);
   const { suggestion } = runs[0]!.session.store.getState().info.scenario;

@@ -73,7 +73,7 @@ export class RunWatch {
   readonly facts: FactWatch;
   readonly work: WorkRecorder;
   /** How many messages each consumer has handled. */
-  readonly handled = new Map<string | null, number>();
+  readonly handled = new Map<string, number>();
   readonly #from: Nanoseconds;
   readonly workBefore: Outcomes;
   readonly metricsBefore: { readonly [name: string]: number | null };
@@ -108,7 +108,7 @@ export class RunWatch {
     if (!event) return;
     this.facts.see(event);
     const { length: count } = notesOf(event, { note: 'broker.handle' });
-    if (count > 0) this.handled.set(event.node, (this.handled.get(event.node) ?? 0) + count);
+    if (count > 0) this.handled.set(event.node!, (this.handled.get(event.node!) ?? 0) + count);
     for (const [figure, seen] of this.#sightings) {
       for (const args of matchesOf(event, figure)) {
         seen.count++;

@@ -35,12 +35,12 @@ function describeCounts(finding: Finding, work: InEachLanguage): AnswerSentence 
   const all = format(now.offered);
   const counts = joinCounts(
     stated.map(({ count, verb }, at) => `${count} ${at === 0 ? `of ${all} ${work.en} ` : ''}${verb.en}`),
-    stated.map(({ count, verb }) => `${count} 个${verb.zh}`),
+    stated.map(({ count, verb }, at) => `${at === 0 ? `${work.zh}共 ${all} 个，其中 ` : ''}${count} 个${verb.zh}`),
   );
   const usual = outcomes.map((outcome) => format(without[outcome]));
   const isNew = outcomes.every((outcome) => without[outcome] === 0);
   const form = !differsInCounts(finding) ? 'same' : isNew ? 'new' : 'other';
-  return { key: `answer.counts.${form}`, args: { all }, words: { work, counts, before: joinCounts(usual, usual) } };
+  return { key: `answer.counts.${form}`, args: {}, words: { counts, before: joinCounts(usual, usual) } };
 }
 
 function describeAmount({ without, with: now }: Finding, work: InEachLanguage): AnswerSentence {
@@ -105,7 +105,8 @@ export function describeSameWork(findings: readonly Finding[]): AnswerSentence[]
   );
   if (!first) return [];
   const work = nameUnit(first.group.unit);
-  if (findings.every((each) => each.with.offered === 0))
+  if (findings.every((each) => each.with.offered === 0)) {
     return [{ key: 'answer.work.idle', args: {}, words: { work } }];
+  }
   return [{ key: 'answer.work.unaffected', args: {}, words: { work: nameUnit(first.group.unit, 1) } }];
 }

@@ -40,8 +40,9 @@ function listNoteWeights(
       // Without TCP, the kernel's own connections carry the messages.
       const isTransport = (isBelow && protocol.isOperatingSystem) || key.startsWith('connection.');
       const isRoutine = skipsRoutine && hasTraffic && weight <= ROUTINE_WEIGHT;
-      if (!isTransport && !isRoutine)
+      if (!isTransport && !isRoutine) {
         weights.set(key, Math.max(leads ? LEADER_WEIGHT : 0, weight - (isBelow ? LOWER_LAYER_PENALTY : 0)));
+      }
     }
   }
   return weights;

@@ -94,8 +94,9 @@ function* listConditions(
     };
     // The crash of a zone takes many events, and is one step.
     const action = events.findLast(({ source, event }) => source === 'action' && event.time === from);
-    if (period.event >= firstEvent)
+    if (period.event >= firstEvent) {
       add('start', { event: Math.max(period.event, action?.event.event ?? 0), time: from }, describeStart(text));
+    }
     // A condition that gives way to another has not been got over.
     const goesOn = periods.some((other) => other.part === period.part && other.from === to);
     if (to === null || goesOn || found.has(`end ${kind}`)) continue;

@@ -53,8 +53,9 @@ export function endAtAnswer(found: KeySteps, answers: readonly (RunDifference | 
   const time = Math.max(...ends.flatMap((end) => end?.time ?? []));
   const steps = found.steps.filter(({ last }) => last.time <= time);
   // An author's steps all stay.
-  if (steps.length === 0 || (steps.length < found.steps.length && answers.some((answer) => answer?.written)))
+  if (steps.length === 0 || (steps.length < found.steps.length && answers.some((answer) => answer?.written))) {
     return found;
+  }
   const run = ends.findIndex((end) => end?.time === time);
   return { ...found, steps, answerAt: { ...ends[run]!, run: run === 0 ? null : 'B' } };
 }

@@ -99,6 +99,8 @@ export class ConditionFold implements Fold<Periods> {
   }
 
   #nameOf(node: NodeId): string {
+    // In a system, a node's name repeats its id with its region.
+    if (findPart(node, this.#scenario) !== undefined) return node;
     const spec = this.#scenario.topology.nodes.find(({ id }) => id === node);
     return spec?.name ?? spec?.label ?? node;
   }

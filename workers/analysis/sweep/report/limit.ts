@@ -69,6 +69,12 @@ function fitted({ type, minimum = 0, maximum = Infinity }: Parameter, value: num
   return Math.min(maximum, Math.max(minimum, type === 'duration' ? Math.round(rounded) : rounded));
 }
 
+/** Whether the values that hold lie below those that fail. A load's do and a capacity's do not, whatever was measured. */
+function isUpperLimit(name: string, good: readonly number[], bad: readonly number[]): boolean {
+  const isKnown = LOAD.test(name) || CAPACITY.test(name) || good.length === 0 || bad.length === 0;
+  return isKnown ? !CAPACITY.test(name) : good[0]! < bad[0]!;
+}
+
 /** The search on one curve. It solves or bisects with one seed, and spends the others on the value that it has found. */
 class CurveSearch {
   /** Short runs, on which no verdict rests. */
@@ -225,8 +231,7 @@ class CurveSearch {
     const values = [...this.#objections.keys()].sort((a, b) => a - b);
     const bad = values.filter((value) => this.#objections.get(value)!.length > 0);
     const good = values.filter((value) => !bad.includes(value));
-    const isKnown = LOAD.test(name) || CAPACITY.test(name) || good.length === 0 || bad.length === 0;
-    const isHighest = isKnown ? !CAPACITY.test(name) : good[0]! < bad[0]!;
+    const isHighest = isUpperLimit(name, good, bad);
     const missing = isHighest ? bad : bad.toReversed();
     const [next] = missing;
     const value =

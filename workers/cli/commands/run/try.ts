@@ -174,11 +174,17 @@ export async function trySuggestion(context: Context, name: string, options: Try
       : reportText(document.answer, question, answered, keySteps) + aloneText(alone) + searchHint(name, question),
   );
   if (results.some(({ met }) => !met)) return 1;
+  return judgeActed(run, results.length > 0, options, context);
+}
+
+/** The status by the scenario's own expectations, with the actions of `--with`. */
+async function judgeActed(run: Runnable, hasResults: boolean, options: TryOptions, context: Context): Promise<number> {
+  const { scenario, registry } = run;
   const isSeedGiven = options.seed !== undefined;
   const acted = { ...scenario, interventions: [...scenario.interventions, ...addedInterventions(options.with, run)] };
-  const subject = last ? { subject: 'With the actions of --with, the scenario' } : {};
+  const subject = options.with === undefined ? {} : { subject: 'With the actions of --with, the scenario' };
   const gaps = await judgeAsWritten({ scenario: acted, registry }, context, { ...subject, isSeedGiven });
-  const isEmpty = results.length === 0 && !scenario.expect?.length;
+  const isEmpty = !hasResults && !scenario.expect?.length;
   const unchecked = isEmpty && 'There is nothing to check: the suggestion has no "expect".';
-  return strictStatus([unchecked, ...gaps], { ...options, expect: scenario.expect }, terminal);
+  return strictStatus([unchecked, ...gaps], { ...options, expect: scenario.expect }, context.terminal);
 }

@@ -62,7 +62,7 @@ function expectedConditions(kernel: Kernel): string[] {
   const { stateOf, runs } = readState(kernel);
   const isLinked = (a: string, b: string) =>
     a === b ||
-    kernel.worldView.isLinkUsable(`${[a, b].sort().join('-')}`, a) ||
+    kernel.worldView.isLinkUsable([a, b].sort().join('-'), a) ||
     kernel.worldView.isLinkUsable(`${a}-${b}`, a);
   const majority = (part: string, nodes: string[]) => {
     const up = nodes.filter(runs);

@@ -11,7 +11,7 @@ import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { noCharts, lineChart, deletedCells } from '../../shared/charts/readings.ts';
 import { configOf } from '../../shared/folds/access.ts';
 import { notesIn, notesOf, eachNote } from '../../shared/folds/notes.ts';
-import { slice } from './log.ts';
+import { slice } from '../../shared/layers/database-log.ts';
 import { replication } from './protocol.ts';
 import type { ServerState } from './state.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';

@@ -8,9 +8,9 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { stateOf, offUnless } from '../../shared/folds/access.ts';
 import { counter, notesIn } from '../../shared/folds/notes.ts';
 import { SERVICE } from '../../shared/layers/application.ts';
-import { entryAt } from './log.ts';
+import { entryAt, type Entry } from '../../shared/layers/database-log.ts';
 import { replication } from './protocol.ts';
-import type { Entry, ServerState } from './state.ts';
+import type { ServerState } from './state.ts';
 import { checkEvents } from '../../shared/folds/checks.ts';
 
 /** How many writes are remembered; older ones have long been replicated or lost. */

@@ -1,7 +1,7 @@
 /** The monitor checks the primary's health, and on failure promotes the most up-to-date replica. */
 import { millisecondsOf, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { compare, timelineOf } from './log.ts';
+import { compare, timelineOf } from '../../shared/layers/database-log.ts';
 import type { Message, MonitorState, Process } from './state.ts';
 
 /** From a primary's graceful stop to the failover, as measured under Patroni (docs/fidelity.md). */

@@ -1,7 +1,7 @@
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import { fieldsPanel, type Panel } from '../../../core/model/presentation/panel.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
-import { slice } from './log.ts';
+import { slice } from '../../shared/layers/database-log.ts';
 import type { ClientState, Message, ServerState, State } from './state.ts';
 import { replicationAppearance } from './view.ts';
 import { tablePanel, numberColumn, nodeColumn } from '../../shared/tables.ts';

@@ -1,8 +1,8 @@
 /** The primary: it writes, sends its log to the replicas, and confirms. */
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { append, commonWith, holds, placeOf, slice } from './log.ts';
-import type { Log, Message, Process, ServerState } from './state.ts';
+import { append, commonWith, holds, placeOf, slice, type Log } from '../../shared/layers/database-log.ts';
+import type { Message, Process, ServerState } from './state.ts';
 
 /** The maximum number of entries per message. */
 const BATCH = 64;

@@ -13,7 +13,7 @@ import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { jsonSize } from '../../shared/packets/json-size.ts';
 import { confirmDelegated, delegate, failDelegated } from './application.ts';
 import { giveUp, refused, row, writeNext, writeNow, written } from './client.ts';
-import { noLog, timelineOf } from './log.ts';
+import { noLog, timelineOf } from '../../shared/layers/database-log.ts';
 import { answered, check, failOver, HANDOVER, hasStopped } from './monitor.ts';
 import { fallBack, heard, keepAlive, renewLease, report, serve, write } from './primary.ts';
 import { apply, follow, part, promote, read, resign, resume, rowsAfter, stop, unlinked } from './replica.ts';

@@ -2,9 +2,9 @@
 import { lookUp } from '../../../core/util/names.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { append, commonWith, cutAfter, placeOf, slice } from './log.ts';
+import { append, commonWith, cutAfter, placeOf, slice, type Log } from '../../shared/layers/database-log.ts';
 import { keepAlive, renewLease } from './primary.ts';
-import type { Log, Message, Process, WaitingRead, ServerState } from './state.ts';
+import type { Message, Process, WaitingRead, ServerState } from './state.ts';
 
 type Received<Kind extends Message['kind']> = Extract<Message, { kind: Kind }>;
 

@@ -10,7 +10,7 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { run } from '../../../dev/testing/run.ts';
 import { lostWrite, ownWrites } from '../scenarios/replication.ts';
-import { entryAt } from './log.ts';
+import { entryAt } from '../../shared/layers/database-log.ts';
 import type { ServerState } from './state.ts';
 
 type Run = ReturnType<typeof run>;

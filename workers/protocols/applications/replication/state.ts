@@ -1,25 +1,13 @@
 /** Messages and state of primary-replica replication. */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
-import type { Table } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { replicationRequests, replicationSettings } from './settings.ts';
+import type { Entry, Log, LogPosition } from '../../shared/layers/database-log.ts';
 
 export type Config = ConfigOf<typeof replicationSettings>;
 export type Request = RequestOf<typeof replicationRequests>;
-
-/**
- * The `number`-th write of a client: it sets that client's row to this number. A timeline is the log of one primary
- * (PostgreSQL, section 25.3.6).
- */
-export type Entry = { readonly timeline: number; readonly client: NodeId; readonly number: number };
-
-/** A log position: the number of entries, and the timeline of the last one. */
-export type LogPosition = { readonly timeline: number; readonly length: number };
-
-/** A server's log; entries are numbered from 1. */
-export type Log = { readonly entries: Table<Entry>; readonly length: number };
 
 export type Message =
   | { readonly kind: 'Write'; readonly number: number }

@@ -10,8 +10,9 @@ export const zookeeperResult: ResultTeller = (changed, without) => {
   if (hasChanged('leader')) return holder('leader', 'leader');
   if (changed.agreement?.value === null) return { key: 'answer.lock.waiting', args: {} };
   const lock = holder('lock', 'has-lock', 'assumes-lock');
-  if (hasChanged('has-lock', 'assumes-lock') || nodesInRole(changed, 'has-lock', 'assumes-lock').length > 1)
+  if (hasChanged('has-lock', 'assumes-lock') || nodesInRole(changed, 'has-lock', 'assumes-lock').length > 1) {
     return lock;
+  }
   return (
     holder('leader', 'elected', 'assumes-lead') ??
     metricResult('sessionsExpired')(changed, without) ??

@@ -15,8 +15,8 @@ import { chargeEvent, noCharges, type Charges } from './charges.ts';
 import { failureNotes, isFailedCall } from './failures.ts';
 import { busyTimes, type BusyTimes } from './utilisation.ts';
 
-/** `peak`: the utilisation of the busiest second. `takenOut`: by a balancer or control plane. `expelled`: by a late poll. */
-export type NodeCounts = Readonly<Record<'done' | 'failed' | 'peak' | 'takenOut' | 'expelled' | 'alarms', number>>;
+/** `peak`: the utilisation of the busiest second. `takenOut`: by a balancer or control plane. */
+export type NodeCounts = Readonly<Record<'done' | 'failed' | 'peak' | 'takenOut', number>>;
 
 /** The attempts from one node to another, or to a store. */
 export type CallCounts = {
@@ -43,7 +43,7 @@ type OfNode = { readonly own: Mutable<NodeCounts>; calls: Table<Mutable<CallCoun
 /** Mutated in place. */
 export type Counters = { nodes: Table<OfNode>; charges: Charges };
 
-export const noNodeCounts: NodeCounts = { done: 0, failed: 0, peak: 0, takenOut: 0, expelled: 0, alarms: 0 };
+export const noNodeCounts: NodeCounts = { done: 0, failed: 0, peak: 0, takenOut: 0 };
 export const firstSnapshot: Snapshot = {
   time: 0,
   nodes: emptyTable(),
@@ -71,8 +71,6 @@ const changes: NoteReaders<Mutable<NodeCounts>, unknown> = {
     counts.failed++;
   },
   'service.refuse': (counts) => counts.failed++,
-  'kafka.too-slow': (counts) => counts.expelled++,
-  'rabbitmq.alarm': (counts) => counts.alarms++,
   'service.load': (counts, { percent }) => (counts.peak = Math.max(counts.peak, percent / 100)),
 };
 

@@ -4,7 +4,7 @@ import type { Metric, WorldView } from '../../../../core/model/invariant.ts';
 import { isNote, type Notes } from '../../../../core/model/note.ts';
 import { numberMapGet, numberMapValues } from '../../../../core/util/number-map.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
-import { hasApplied, type LogPosition } from '../../../applications/public.ts';
+import { hasApplied, type LogPosition } from '../../../shared/layers/database-log.ts';
 import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
 import type { Instance } from '../state.ts';

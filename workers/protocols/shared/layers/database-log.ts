@@ -1,9 +1,20 @@
-/** A server's log, and where two logs diverge. */
-import { emptyTable, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+/** The log of a replicated database's server, and where two logs diverge. A system's service reads it too. */
+import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { numberKey } from '../../shared/streams/message-id.ts';
-import type { Entry, Log, LogPosition, ServerState } from './state.ts';
+import { numberKey } from '../streams/message-id.ts';
+
+/**
+ * The `number`-th write of a client: it sets that client's row to this number. A timeline is the log of one primary
+ * (PostgreSQL, section 25.3.6).
+ */
+export type Entry = { readonly timeline: number; readonly client: NodeId; readonly number: number };
+
+/** A log position: the number of entries, and the timeline of the last one. */
+export type LogPosition = { readonly timeline: number; readonly length: number };
+
+/** A server's log; entries are numbered from 1. */
+export type Log = { readonly entries: Table<Entry>; readonly length: number };
 
 export const noLog: Log = { entries: emptyTable(), length: 0 };
 
@@ -49,7 +60,7 @@ export function holds(log: Log, { timeline, length }: LogPosition): boolean {
 
 /** Whether a read at this server sees the write at this position. */
 export function hasApplied(worldView: WorldView, server: NodeId, position: LogPosition): boolean {
-  const state = worldView.state(server, 'replication') as ServerState | undefined;
+  const state = worldView.state(server, 'replication') as { readonly applied: number; readonly log: Log } | undefined;
   return state !== undefined && state.applied >= position.length && holds(state.log, position);
 }
 
