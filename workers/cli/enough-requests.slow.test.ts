@@ -114,6 +114,12 @@ test.each([
     'delayP99Ms < 2s',
   ],
   [
+    'an overload whose timeouts come after the end',
+    'users: { is: clients, rate: 5/s, calls: api }, api: { is: service, workers: 1, work: 204ms, distribution: constant }',
+    'until: 10s',
+    'outages == 0',
+  ],
+  [
     'slow errors',
     `users: { is: clients, rate: 20/s, calls: { api/a: 90%, api/b: 10% } },
       api: { is: service, workers: 20, endpoints: { a: [{ work: 5ms }], b: [{ work: 600ms, errors: 100% }] } }`,

@@ -1,7 +1,7 @@
 /** The verdict on the expectations of a run that has ended. "Met" means that one was checked, and holds. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { isOfRealProcesses } from '../../core/kernel/protocols.ts';
-import type { JudgedExpectation } from '../../core/model/expectation.ts';
+import { judgeExpectations, parseExpectation, type JudgedExpectation } from '../../core/model/expectation.ts';
 import { SATURATED } from '../../core/model/presentation/system.ts';
 import { writeDuration, type Nanoseconds } from '../../core/model/time.ts';
 import { PAUSE_EVENTS, type Pausable } from '../../core/tape/tape.ts';
@@ -10,7 +10,7 @@ import { measuredAt, nextEventBy, usualEnd, type End } from '../run-to-end.ts';
 import { kernelOf, type Runnable } from '../runs/run.ts';
 import { judgeOverSeeds } from './further-seeds.ts';
 import { listAbout, listRunGaps, listScenarioGaps, sentencesOf, withGaps, type Gap } from './gaps.ts';
-import { isUncertain, sampleRun, withCount, type SampledRun } from './sample.ts';
+import { allowsNone, isUncertain, sampleRun, withCount, type SampledRun } from './sample.ts';
 
 export type Verdict = { readonly expectations: JudgedExpectation[]; readonly gaps: readonly string[] };
 
@@ -50,6 +50,9 @@ export function* listDiluted({ setup }: Kernel, time: Nanoseconds): Pausable<Gap
 /** A longer run is this many times as long, within so many events. */
 const LONGER = { times: 20, events: 300_000 } as const;
 
+const allowsNoOutage = (text: string): boolean =>
+  /^(outages|overdue)$/.test(parseExpectation(text)!.figure) && !judgeExpectations([text], () => 1)[0]!.met;
+
 function isSaturated({ folds, world }: Kernel, time: Nanoseconds): boolean {
   const { saturations = [] } = folds.system(world, 'whole', folds.report(world, time)!) ?? {};
   const isBusy = folds.conditions(world, time).some(({ kind, to }) => kind === 'all-busy' && to === null);
@@ -60,13 +63,18 @@ function isSaturated({ folds, world }: Kernel, time: Nanoseconds): boolean {
 function* listUnsteady(kernel: Kernel, time: Nanoseconds, judged: readonly JudgedExpectation[]): Pausable<Gap[]> {
   const { scenario, registry, interventions } = kernel.setup;
   const met = judged.flatMap(({ text, met: holds }) => (holds ? text : []));
-  const averages = listAbout(/^(reliability|onTime|delay)/, met);
+  // Other counts grow with the length of a run anyway.
+  const timeless = [
+    ...listAbout(/^(reliability|onTime|delay|state)/, met),
+    ...met.filter(allowsNone),
+    ...met.filter(allowsNoOutage),
+  ];
   const times = Math.min(LONGER.times, Math.floor(LONGER.events / kernel.world.event));
-  if (averages.length === 0 || times < 2 || !isSaturated(kernel, time)) return [];
+  if (timeless.length === 0 || times < 2 || !isSaturated(kernel, time)) return [];
   const end = { until: times * scenario.horizon, events: Infinity, atQuiescence: false };
   const longer = yield* runToEnd({ scenario, registry }, end, interventions);
   return judgeRun(longer, measuredAt(longer, end))
-    .filter((each) => averages.includes(each.text) && each.value !== null && !each.met)
+    .filter((each) => timeless.includes(each.text) && each.value !== null && !each.met)
     .map(({ text }) => ({
       text: `A part is nearly saturated, and "${text}" is missed in a longer run (until: ${writeDuration(end.until)}).`,
       expectation: text,
