@@ -118,6 +118,14 @@ until: 15s`);
   expect([places.toSorted((a, b) => b.waited - a.waited)[0]!.name, limit?.name]).toEqual(['db', 'db']);
 });
 
+test('no time is counted at the sound link that late answers cross', () => {
+  const { places } = runYaml(`parts:
+  users: { is: clients, rate: 5/s, calls: api }
+  api: { is: service, workers: 1, distribution: constant, work: 204ms }
+until: 10s`);
+  expect(places.map(({ name }) => name)).toEqual(['api']);
+});
+
 describe('the bottleneck', () => {
   const find = (parts: string, events = '', until = '8s') =>
     runYaml(

@@ -11,7 +11,7 @@ import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { queuedJobs } from '../../../shared/requests/queue.ts';
 import { poolFor } from '../calling/pools.ts';
 import { service } from '../protocol.ts';
-import type { Call, InstanceState, Job } from '../state.ts';
+import type { Call, HttpResponse, InstanceState, Job, Message } from '../state.ts';
 import { spanOf } from '../trace.ts';
 
 /** A node, or with `caller` the network between the two. `usual`: the request is not abnormally delayed there. */
@@ -73,6 +73,7 @@ export class Locator {
   readonly interval: Nanoseconds;
   readonly #unloaded: SystemTimes['unloaded'];
   readonly #contents = new Map<NodeId, Contents>();
+  #answers: readonly HttpResponse[] | undefined;
   /** The queues visited so far, because in a deadlock the search would go in a circle. */
   readonly #passed = new Set<NodeId>();
 
@@ -210,7 +211,25 @@ export class Locator {
     if (begun) return this.#ofBegun(to, begun);
     if (this.#mayBeQueued(from, to, sent)) return this.behindQueue(to, 'waiting', request);
     // The answer may have arrived, and lie unread at a frozen caller.
-    return this.stopped(from) ?? this.place(to, this.#slowOrUsual(from, this.time - at), from);
+    const reason = this.#slowOrUsual(from, this.time - at);
+    const isAnswerLate = reason === 'slow' && this.#crossesQuickly(from, to, sent);
+    return this.stopped(from) ?? (isAnswerLate ? this.place(to, 'usual') : this.place(to, reason, from));
+  }
+
+  /** Whether the answer is on a sound link that takes little of the request's time. The time was then lost before. */
+  #crossesQuickly(from: NodeId, to: NodeId, { client, request, at }: Sent): boolean {
+    const { worldView } = this;
+    const { links } = worldView;
+    const index = links.findIndex(({ ends }) => ends.includes(from) && ends.includes(to));
+    const link = links[index];
+    if (!link?.ends.every((end) => worldView.isLinkUsable(link.id, end))) return false;
+    const isQuick = link.directions.every(({ latency, loss }, direction) => {
+      const { queueing, transmission, packets } = worldView.traffic[index]![direction]!;
+      return loss === 0 && 8 * (latency + (queueing + transmission) / Math.max(1, packets)) < this.time - at;
+    });
+    if (!isQuick) return false;
+    this.#answers ??= (worldView.messages(service.name) as Message[]).filter((each) => each.kind === 'Response');
+    return this.#answers.some((answer) => answer.client === client && answer.request === request);
   }
 
   /** Whether a request may wait at `to`. The queue is searched only for one sent long before its head arrived. */
