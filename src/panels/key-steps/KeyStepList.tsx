@@ -150,7 +150,11 @@ function Sentence({ session, step, isDated }: SentenceProps): ReactNode {
         </b>
       ) : null}{' '}
       {keepUnits(keyStepText(sentence, names))}{' '}
-      {isDated ? <span className="hint">{text('key-steps.at', { time: shortInstant(last.time) })}</span> : null}
+      {isDated ? (
+        <span className="hint">
+          {text(step.first.time === last.time ? 'key-steps.at' : 'key-steps.by', { time: shortInstant(last.time) })}
+        </span>
+      ) : null}
       <small>{keepUnits(keyStepText(reason, names))}</small>
       {inRunB ? (
         <small>

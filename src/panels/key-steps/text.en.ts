@@ -7,6 +7,7 @@ export const texts = {
   'key-steps.details': 'Details',
   'key-steps.answer': 'Go to the result',
   'key-steps.at-answer': 'The stage now shows the result.',
+  'key-steps.by': 'by {time}',
   'key-steps.at': 'at {time}',
   'key-steps.set': 'From now on, {set}.',
   'key-steps.set-at': 'From now on, {set} at {nodes}.',

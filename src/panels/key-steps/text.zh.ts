@@ -6,6 +6,7 @@ export const texts = {
   'key-steps.details': '详情',
   'key-steps.answer': '转到结果',
   'key-steps.at-answer': '画面上现在就是结果。',
+  'key-steps.by': '截至 {time}',
   'key-steps.at': '发生于 {time}',
   'key-steps.set': '设置改为：{set}。',
   'key-steps.set-at': '{nodes} 的设置改为：{set}。',

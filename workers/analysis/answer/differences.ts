@@ -1,7 +1,12 @@
 /** The answer to any change: the checks, the protocol's result, its conditions, and the counts of the work. */
 import type { Effect, Finding } from '../../core/contract/effect.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import { addedConditions, describeCondition, type ConditionPeriod } from '../../core/model/condition.ts';
+import {
+  addedConditions,
+  describeCondition,
+  identifyCondition,
+  type ConditionPeriod,
+} from '../../core/model/condition.ts';
 import { formatFigure, type AnswerSentence, type RunDifference } from '../../core/model/presentation/answer.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import { findRecovery } from '../../core/model/work/recovery.ts';
@@ -39,12 +44,15 @@ export function listNewConditions(changed: readonly ConditionPeriod[], usual: re
 
 function describeConditions({ without, with: changed, until }: TwoRuns): AnswerSentence[] {
   const read = ({ kernel: { folds, world } }: RunWatch) => folds.conditions(world, until);
-  const added = listNewConditions(read(changed), read(without));
+  const all = read(changed);
+  const added = listNewConditions(all, read(without));
   const sentences = added.slice(0, CONDITIONS_SHOWN).map((period): AnswerSentence => {
-    const { from, to } = period;
     const condition = { en: describeCondition(period, 'en'), zh: describeCondition(period, 'zh') };
-    if (to === null) return { key: 'answer.condition', args: {}, words: { condition } };
-    return { key: 'answer.condition.over', args: { time: formatDelay(to - from) }, words: { condition } };
+    if (period.to === null) return { key: 'answer.condition', args: {}, words: { condition } };
+    const same = all.filter((each) => identifyCondition(each) === identifyCondition(period));
+    const time = formatDelay(same.reduce((sum, { from, to }) => sum + to! - from, 0));
+    const key = same.length > 1 ? 'answer.condition.repeated' : 'answer.condition.over';
+    return { key, args: { time, times: same.length }, words: { condition } };
   });
   const count = added.length - sentences.length;
   return count > 0 ? [...sentences, { key: 'answer.condition.more', args: { count } }] : sentences;

@@ -385,7 +385,6 @@ export function reportWork(
     },
     groups: groups.map((group) => group.summary),
     outages: run.outages,
-    lacking: [own, ...needed].find(({ agreement }) => agreement?.value === null)?.agreement?.on ?? null,
     periods: [
       ...run.periods.map((period) => ({ ...period, group: null })),
       ...groups.flatMap(({ periods, summary: { name } }) => periods.map((period) => ({ ...period, group: name }))),

@@ -197,8 +197,6 @@ export type WorkReport = {
   readonly outages: readonly RunOutage[];
   /** The periods in which the run (`group` is null) and each group were unhealthy. */
   readonly periods: readonly (Period & { readonly group: string | null })[];
-  /** What the nodes do not agree on, in this layer or in one that it needs. */
-  readonly lacking: Agreement['on'] | null;
 };
 
 /** The word for the count `overdue`. Nothing is called overdue before its deadline. */

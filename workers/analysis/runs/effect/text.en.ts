@@ -30,7 +30,7 @@ export const texts = {
   'effect.row.failed': '{work} failed',
   'effect.row.overdue': '{work} overdue',
   'effect.row.pending': '{work} pending',
-  'effect.row.delayMeanMs': 'Mean delay of {work}',
+  'effect.row.delayMeanMs': 'Mean delay of completed {work}',
   'effect.either': '{fail} or {wait}',
   'effect.wait': 'wait over {time}',
   'effect.wait.backlog': 'wait too long',

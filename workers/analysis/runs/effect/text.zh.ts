@@ -29,7 +29,7 @@ export const texts = {
   'effect.row.failed': '{work}失败',
   'effect.row.overdue': '{work}逾期未完成',
   'effect.row.pending': '{work}待处理',
-  'effect.row.delayMeanMs': '{work}的平均时延',
+  'effect.row.delayMeanMs': '已完成{work}的平均时延',
   'effect.either': '{fail}或{wait}',
   'effect.wait': '等待 {time} 以上',
   'effect.wait.backlog': '等待过久',

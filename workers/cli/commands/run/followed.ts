@@ -22,7 +22,7 @@ function describeFollowed(followed: Followed, run: Runnable) {
     outcome: followed.outcome,
     delayMs: followed.delay / MILLISECOND,
     answer: describeFate(followed, run),
-    steps: describeSteps(followed.steps, run),
+    steps: describeSteps(followed.steps, run).map(({ time, text, reason }) => ({ time, text, reason })),
     spans: followed.spans.map(({ where, kind, duration }) => ({ where, kind, ms: duration / MILLISECOND })),
   };
 }

@@ -26,7 +26,12 @@ export function describeSteps(steps: readonly KeyStep[], run: Runnable) {
     .toSorted((a, b) => a.last.time - b.last.time)
     .map((step) => {
       const reason = step.reason && 'en' in step.reason ? step.reason.en : undefined;
-      return { time: step.last.time, text: describeSentence(step, run), reason };
+      return {
+        time: step.last.time,
+        isSpan: step.first.time < step.last.time,
+        text: describeSentence(step, run),
+        reason,
+      };
     });
 }
 

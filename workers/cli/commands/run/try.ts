@@ -110,10 +110,10 @@ function reportText(
   answer: string,
   question: Question,
   answered: Answered,
-  keySteps: readonly { time: number; text: string; reason: string | undefined }[],
+  keySteps: ReturnType<typeof describeSteps>,
 ): string {
-  const stepRows = keySteps.flatMap(({ time, text, reason }) => [
-    [`${(Math.floor(time / MILLISECOND) / 1000).toFixed(3)} s`, text],
+  const stepRows = keySteps.flatMap(({ time, isSpan, text, reason }) => [
+    [`${isSpan ? 'by ' : ''}${(Math.floor(time / MILLISECOND) / 1000).toFixed(3)} s`, text],
     ...(reason ? [['', `  ${reason}`]] : []),
   ]);
   const { figures, results } = answered;
@@ -160,7 +160,7 @@ export async function trySuggestion(context: Context, name: string, options: Try
     scenario: scenario.id,
     question: question.text,
     answer: last?.followed ? describeFate(last.followed, run) : answerText(answered, run),
-    keySteps,
+    keySteps: keySteps.map(({ time, text, reason }) => ({ time, text, reason })),
     isWritten: written !== null,
     until: answered.until,
     stoppedAt,
