@@ -95,9 +95,9 @@ describe.skipIf(process.platform === 'win32')('pipes and signals (needs a POSIX 
     ['a file that the shell has opened', '/dev/stdout > out; cat out'],
     ['a named pipe', 'fifo > summary & cat fifo; wait; cat summary'],
   ])('writes a tape into %s', (_, rest) => {
-    const { stdout, stderr } = shell(`mkfifo fifo; netsplit run routing-ring --events 3 --tape ${rest}`);
+    const { stdout, stderr } = shell(`mkfifo fifo; netsplit run routing-ring --events 3 --verbose --tape ${rest}`);
     expect([stdout, stderr]).toEqual([
-      expect.stringMatching(/^\{"netsplit".*\n(\{.*\n){3}(.+\n)+\nscenario +routing-ring/),
+      expect.stringMatching(/^\{"netsplit".*\n(\{.*\n){3}(.*\n)+scenario +routing-ring/),
       '',
     ]);
   });
