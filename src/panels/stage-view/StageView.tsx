@@ -87,13 +87,14 @@ function RunView({ session, stageHeight }: Props): ReactNode {
   const kind = kinds[view.kind];
   if (!kind || [hasCards, isEnlarged, isBlank].includes(true)) return null;
   const { Body, isWide = false } = kind;
-  const isMain = scenario.topology.nodes.length <= 2;
+  const isAlone = view.alone === true;
+  const isMain = isAlone || scenario.topology.nodes.length <= 2;
   const needsHeight = isWide || isMain || isPair || isPhone;
   const isIrrelevant = prefersNetwork && !isMain && !kind.isGeneral;
   const fillsPhone = [showsBothRuns, stageHeight < SHARED_HEIGHT_MIN, isIrrelevant].includes(true);
-  const isCramped = (isLowFrame && needsHeight) || (isPhone && fillsPhone);
+  const isCramped = isAlone || (isLowFrame && needsHeight) || (isPhone && fillsPhone);
   // Above an open drawer there is height only for one network with a view beside it.
-  if (hasDrawer && !isPhone && needsHeight) return null;
+  if (hasDrawer && !isPhone && needsHeight && !isAlone) return null;
   const figure = (
     <figure
       className={classes('stageview', { wideview: isWide, mainview: isMain })}

@@ -310,6 +310,7 @@ export const stageViewSchema = object({
   id: v.exactOptional(name),
   nodes: v.exactOptional(list(name, CONDITIONS_MAX)),
   mark: v.exactOptional(v.union([name, whole])),
+  alone: v.exactOptional(v.boolean()),
 });
 
 export const scenarioSchema = object({

@@ -28,6 +28,8 @@ export type StageView = {
   readonly nodes?: readonly NodeId[];
   /** The thing to mark, as the view writes it: an entry or its index, a message, a key, a row. */
   readonly mark?: string | number;
+  /** The view takes the whole picture, since it draws the nodes itself. A button leads to the network. */
+  readonly alone?: boolean;
 };
 
 /** What `stage-views.ts` in a family's folder exports. It loads after the first picture. */
