@@ -1,0 +1,28 @@
+/** A setting that stands under the picture as a slider. Like wording, its declaration changes no run. */
+import type { InEachLanguage } from './language.ts';
+
+export const SLIDERS_MAX = 3;
+
+export type Slider = {
+  /** The name that `--set` takes. The setting is a number, or a list of numbers. */
+  readonly setting: string;
+  /** Of a list: which item, from 0. Default: all items get the slider's value. */
+  readonly item?: number;
+  /** Default: the setting's label. */
+  readonly label?: InEachLanguage;
+  /** The ends, as the setting stores them: nanoseconds, bytes, bits a second, a share of 1. */
+  readonly from: number;
+  readonly to: number;
+  /** The distance between two stops. Without it the scale is logarithmic, with stops at 1, 1.5, 2, 3, 4, 5, 6, 8, 10, … */
+  readonly step?: number;
+  /** What follows the number, and how much of the setting that is (default: 1). Default: the setting's own unit. */
+  readonly unit?: InEachLanguage & { readonly size?: number };
+  /** Which of `--slider-1` to `--slider-3` colours it, so that two can share a formula's term. Default: its place. */
+  readonly hue?: 1 | 2 | 3;
+};
+
+/**
+ * What `sliders.ts` in a family's folder exports, by the id of a built-in scenario. They are kept apart from it, so that
+ * its old recordings have them too.
+ */
+export type FamilySliders = { readonly [scenario: string]: readonly Slider[] };
