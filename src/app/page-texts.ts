@@ -34,6 +34,7 @@ type EnglishTexts = typeof import('./embed/text.en.ts').texts &
   typeof import('../panels/packets/text.en.ts').texts &
   typeof import('../panels/pseudocode/text.en.ts').texts &
   typeof import('../panels/settings/text.en.ts').texts &
+  typeof import('../panels/sliders/text.en.ts').texts &
   typeof import('../panels/spacetime/text.en.ts').texts &
   typeof import('../panels/stage-view/text.en.ts').texts &
   typeof import('../panels/steps/text.en.ts').texts &

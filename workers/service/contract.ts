@@ -2,7 +2,7 @@
 import type { PartPositions } from '../core/model/part-positions.ts';
 import type { CodePermission, RunningCode } from '../core/model/fault.ts';
 import type { Consequence } from '../core/model/consequence.ts';
-import type { Scenario, Source } from '../core/model/scenario.ts';
+import type { Parameter, Scenario, Source } from '../core/model/scenario.ts';
 import type { FileSummary, Offer, OpenFileRequest, OpenRequest } from '../core/contract/open.ts';
 import type { PlannedStep, PlannedSuggestion, StepMark, TaskStart, Verdict } from '../core/contract/lesson.ts';
 import type { Suggestion } from '../core/model/presentation/suggestion.ts';
@@ -56,7 +56,7 @@ export { assembleRecording } from '../core/contract/assemble-recording.ts';
 export { recordedBranches, recordedNumbers } from '../core/contract/recorded-branches.ts';
 export type * from '../core/contract/follow.ts';
 export { endAtAnswer } from '../core/contract/key-steps.ts';
-export { keptBy, listDropped } from '../core/contract/source-edits.ts';
+export { isBySlider, keptBy, listDropped } from '../core/contract/source-edits.ts';
 export type { ProtocolDefinition, Self } from '../protocols/algorithms/own/interface.ts';
 
 /** The version of this interface. Raised with every change that an older page or worker would misunderstand. */
@@ -130,6 +130,10 @@ export interface Simulator {
    */
   stop(task: Task): Promise<void>;
   branch(run: RunId, parent: BranchId, edit: BranchEdit): Promise<Result<BranchInfo>>;
+  /** Frees the events of a branch that is not expected to be shown again. If it is, they are computed anew. */
+  release(place: RunBranch): Promise<void>;
+  /** The settings of these names that a branch has. The `default` of each is its value there, or null without one. */
+  settings(place: RunBranch, names: readonly string[]): Promise<readonly Parameter[]>;
   /** Actions of one instant on a system, with the part, region or border that they select together. */
   selectTargets(place: RunBranch, time: Nanoseconds, actions: readonly Action[]): Promise<readonly Action[]>;
   shareActions(from: RunBranch, to: RunBranch, time: Nanoseconds, actions: readonly Action[]): Promise<SharedActions>;

@@ -2,7 +2,8 @@ import { recordedBranches } from '../core/contract/recorded-branches.ts';
 import { behavioursOf } from '../core/kernel/protocols.ts';
 import type { Pausable } from '../core/tape/tape.ts';
 import type { BranchId, Recording } from './contract.ts';
-import type { Branch, Run } from './run.ts';
+import type { Branch } from './branch.ts';
+import type { Run } from './run.ts';
 import { progressInEvents, untracked, type Track } from './tasks.ts';
 import { assembleRecording } from '../core/contract/assemble-recording.ts';
 

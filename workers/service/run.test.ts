@@ -90,7 +90,8 @@ describe('a recording', () => {
     finish(run.fork(run.branch(1)!, add(12 * MILLISECOND, { kind: 'crash', node: 'a' })));
     finish(run.fork(run.branch(1)!, { kind: 'remove', id: own[0]!.id }));
     const branch = run.branch(2)!;
-    finish(run.ahead({ ...branch, wanted: 50 * MILLISECOND }));
+    branch.wanted = 50 * MILLISECOND;
+    finish(run.ahead(branch));
     const recording = finish(recordRun(run, branch, 20));
     expect(recording).toMatchObject({
       branch: 2,

@@ -11,18 +11,11 @@ import { headlineSubject } from '../core/kernel/accounts.ts';
 import { inOrder, withoutTarget } from '../core/model/intervention.ts';
 import type { ProtocolEntry, Registry } from '../core/model/protocol.ts';
 import type { Scenario, Source } from '../core/model/scenario.ts';
-import type { Nanoseconds } from '../core/model/time.ts';
 import { isSameJson } from '../core/util/canonical.ts';
+import { Branch } from './branch.ts';
 import { progressUntil, untracked } from './tasks.ts';
 import { layersBelowSubject } from '../core/model/presentation/layers.ts';
 import { partsByNode } from '../io/scenarios/part-of-instance.ts';
-
-export type Branch = {
-  info: BranchInfo;
-  readonly tape: Tape;
-  /** The simulated time up to which the worker should compute this branch in the background. */
-  wanted: Nanoseconds;
-};
 
 export class Run {
   readonly id: RunId;
@@ -54,7 +47,7 @@ export class Run {
     const interventions = inOrder((recording ?? scenario).interventions);
     const tape = Tape.start({ scenario, seed: scenario.seed, registry, interventions }, this.#keyframes);
     const info: BranchInfo = { branch: 0, parent: null, forkEvent: 0, forkTime: 0, edit: null, interventions };
-    this.#branches = [{ info, tape, wanted: scenario.horizon }];
+    this.#branches = [new Branch(info, tape, scenario.horizon, this.#keyframes)];
   }
 
   get info(): RunInfo {
@@ -177,7 +170,8 @@ export class Run {
       interventions,
       ...(early && { early }),
     };
-    this.#branches.push({ info, tape, wanted: Math.max(parent.wanted, time + tape.setup.scenario.horizon / 2) });
+    const wanted = Math.max(parent.wanted, time + tape.setup.scenario.horizon / 2);
+    this.#branches.push(new Branch(info, tape, wanted, this.#keyframes));
     return info;
   }
 
@@ -202,7 +196,7 @@ export class Run {
       interventions: edited.interventions,
       facts: { ...facts, warnings: [...dropped, ...(facts.warnings ?? [])] },
     };
-    this.#branches.push({ info, tape, wanted });
+    this.#branches.push(new Branch(info, tape, wanted, this.#keyframes));
     return info;
   }
 
@@ -232,7 +226,7 @@ export class Run {
 
   /** Computes a branch's events up to the time `branch.wanted`, but at most `EVENTS_AHEAD_MAX` of them. */
   *ahead(branch: Branch): Pausable<null> {
-    for (let count = 1; branch.tape.events < EVENTS_AHEAD_MAX; count++) {
+    for (let count = 1; branch.computed && branch.tape.events < EVENTS_AHEAD_MAX; count++) {
       if (!branch.tape.advance(branch.wanted)) return null;
       if (count % 16 === 0) yield;
     }

@@ -5,7 +5,8 @@ import { type Jobs, Urgency } from './jobs.ts';
 import type { Tape } from '../core/tape/tape.ts';
 import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
-import { type Branch, Run } from './run.ts';
+import type { Branch } from './branch.ts';
+import { Run } from './run.ts';
 import type { Track } from './tasks.ts';
 
 export class Runs {
@@ -93,6 +94,6 @@ export class Runs {
     for (const branch of branches) branch.wanted = -1;
     this.#runs.delete(run);
     this.#shareBudget();
-    return branches.map(({ tape }) => tape);
+    return branches.flatMap(({ computed }) => computed ?? []);
   }
 }

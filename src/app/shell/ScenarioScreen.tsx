@@ -222,6 +222,7 @@ export function FullScreen({ session, first, pair }: ScreenProps): ReactNode {
             {table ? <StageTable session={session} /> : null}
             <DrawerOpener session={session} />
           </RunStages>
+          <deferredUi.Sliders session={session} />
           {first.store.getState().info.recorded?.comment === undefined ? null : <Said session={first} />}
           {warnings?.length ? <Warnings warnings={warnings} predict={() => open('limit')} /> : null}
           {writing && !isCode ? <TextPane session={session} /> : null}

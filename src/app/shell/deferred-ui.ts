@@ -17,5 +17,6 @@ export { writePlayheadAttributes } from './playhead-attributes.ts';
 export { keepFocus } from './keep-focus.ts';
 export { followFaults } from '../../run/session/follow-faults.ts';
 export { BrokenRoutes } from '../../panels/consequence/BrokenRoutes.tsx';
+export { Sliders } from '../../panels/sliders/Sliders.tsx';
 export { StageView } from '../../panels/stage-view/StageView.tsx';
 export { StageConditions } from '../../stage/overlays/conditions/StageConditions.tsx';

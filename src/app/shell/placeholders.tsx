@@ -28,6 +28,7 @@ export const placeholders: typeof DeferredUi = {
   mountInput: () => {},
   showDetailsOnDemand: () => () => {},
   writePlayheadAttributes: () => () => {},
+  Sliders: nothing,
   StageChips: nothing,
   StageKey: nothing,
   BrokenRoutes: nothing,

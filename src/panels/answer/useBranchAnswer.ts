@@ -6,7 +6,7 @@ import { useScenarioBefore } from '../../run/session/compare-context.ts';
 import { useActedIn } from '../../run/session/useActedIn.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
-import { useAsync } from '../../run/state/useAsync.ts';
+import { useAsyncAtRest } from '../../run/state/useAsync.ts';
 import { useRunBranch } from '../../run/state/useRunBranch.ts';
 import { untouchedBranch } from './perform-suggestion.ts';
 
@@ -47,7 +47,7 @@ export function useActionAnswer(session: Session, actedIn: readonly Session[]): 
     async () => (hasActed ? session.simulator.answer(run, branch, { kind: 'without' }) : NOTHING),
     [session, run, branch, hasActed],
   );
-  return useAsync(session, ask);
+  return useAsyncAtRest(session, ask);
 }
 
 /**
@@ -76,7 +76,7 @@ export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
     const compared: Compared = isAboutOneRun ? without : { kind: 'beside', ...inFirst };
     return skipsComputing ? NOTHING : session.simulator.answer(run, branch, compared);
   }, [session, run, branch, inFirst, isAboutOneRun, before, skipsComputing]);
-  const answer = useAsync(session, ask);
+  const answer = useAsyncAtRest(session, ask);
   const isUnchanged = skipsComputing || isHidden || (isAboutOneRun && branch === 0 && !before);
   const actedIn = isOwnAction || (answer?.ok && !answer.value?.isSuggested) ? acted : [];
   return { session, answer: isUnchanged ? NOTHING : answer, isOfPair: !isAboutOneRun, actedIn };

@@ -7,7 +7,7 @@ import { inRun } from '../../run/key-steps/stops.ts';
 import { CompareContext, useScenarioBefore } from '../../run/session/compare-context.ts';
 import { useActedIn } from '../../run/session/useActedIn.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
-import { useAsync } from '../../run/state/useAsync.ts';
+import { useAsyncAtRest } from '../../run/state/useAsync.ts';
 import { useRunBranch } from '../../run/state/useRunBranch.ts';
 
 const NONE = { steps: [], answerAt: null };
@@ -43,7 +43,7 @@ export function useKeySteps(
     const steps = await a.simulator.keySteps(run, branch, beside, isReopened);
     return steps && letter ? inRun(steps, letter) : steps;
   }, [a, placeA, placeB, isNeeded, letter, isReopened, isCompared]);
-  const found = useAsync(a, ask);
+  const found = useAsyncAtRest(a, ask);
   const player = useMemo(
     () => new KeyStepPlayer(a.player.playback, [...new Set([a.player.screen, b.player.screen])]),
     [a, b],

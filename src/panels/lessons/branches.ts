@@ -25,6 +25,13 @@ function baseOf(branches: readonly BranchInfo[], branch: BranchId): BranchInfo {
   return branchWithAncestors(branches, branch).find((info) => info.facts && !settingsOf(info))!;
 }
 
+/** All settings that were changed on the way to a branch, since `baseOf`. */
+function changedSettings(branches: readonly BranchInfo[], branch: BranchId): JsonObject | undefined {
+  const line = branchWithAncestors(branches, branch);
+  const sets = line.slice(0, line.indexOf(baseOf(branches, branch))).flatMap((info) => settingsOf(info) ?? []);
+  return sets.length === 0 ? undefined : Object.assign({}, ...sets.toReversed());
+}
+
 /** Compares by content, since the author's first intervention and the learner's have the same id. */
 function without(all: Interventions, others: Interventions): Interventions {
   const keyOf = ({ at, do: action }: AddressedIntervention): string => canonicalText([at, action]);
@@ -87,7 +94,10 @@ function draftWith(session: Session, home: BranchId, { set, code }: Attempt): Pr
     return edited(session, written ?? original, written ? [] : [rerunWith(source)]);
   }
   const known = branches.find(
-    (info) => info.facts && baseOf(branches, info.branch) === original && isSameJson(settingsOf(info), set),
+    (info) =>
+      info.facts &&
+      baseOf(branches, info.branch) === original &&
+      isSameJson(changedSettings(branches, info.branch), set),
   );
   return edited(session, known ?? original, known || !set ? [] : [{ kind: 'draw', do: { kind: 'settings', set } }]);
 }
@@ -121,7 +131,7 @@ export function attemptIn({ store }: Session, home: BranchId, start: TaskStart):
   const { scenario } = baseOf(branches, branch).facts!;
   const isOriginal = scenario === original || differsInCodeAlone(scenario, original);
   if (!isOriginal || without(start.interventions, interventions).length > 0) return null;
-  const set = settingsOf(draftOf(branches, branch));
+  const set = changedSettings(branches, branch);
   const code = algorithmCode(scenario);
   return {
     interventions: without(interventions, start.interventions),

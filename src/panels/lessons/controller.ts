@@ -95,7 +95,10 @@ export class LessonController {
     session.store.subscribe((now, before) => {
       if (!isPlayingLesson(now)) return;
       if (!isPlayingLesson(before)) this.#load();
-      else if (now.branch !== before.branch) void this.#whenLoaded((loaded) => this.#judge(loaded), false);
+      // A value that a slider only passes is no attempt.
+      else if (!now.isSliding && (now.branch !== before.branch || before.isSliding)) {
+        void this.#whenLoaded((loaded) => this.#judge(loaded), false);
+      }
     });
     if (isPlayingLesson(session.store.getState())) this.#load();
   }
@@ -309,7 +312,7 @@ export class LessonController {
     const { step } = this.#progress;
     const task = lesson.steps[step]?.task;
     const planned = plan[step];
-    if (!task || !planned || planned.problem) return;
+    if (!task || !planned || planned.problem || store.getState().isSliding) return;
     const { info, branch } = store.getState();
     const attempt = attemptIn(this.#session, home, planned);
     if (!attempt) return this.store.setState({ verdict: { done: null, why: { key: 'lesson.changed', args: {} } } });

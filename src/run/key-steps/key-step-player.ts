@@ -43,6 +43,8 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
   /** The user has gone to a step of this list. */
   #wasPressed = false;
   #awaitsSteps = false;
+  /** A slider has brought the playhead here, which may be to a step of the list that is yet to come. */
+  #wasSlid = false;
 
   constructor(playback: Playback, runs: readonly Screen[]) {
     this.#playback = playback;
@@ -74,6 +76,7 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
     this.#actedAt = actedAt;
     this.#stops = listStops(this.#runs, found, actedAt !== null);
     if (this.#move && !this.#stops[this.#move.to]) this.#move = null;
+    if (this.#wasSlid) this.#visited = this.#stops.findIndex(standsAt);
     const { steps, followsAction = false } = found;
     for (const { store } of this.#runs) store.setState({ keySteps: { steps, followsAction, controls: this } });
     // The answer may come after the user has gone to it, and then has another place.
@@ -204,6 +207,7 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
   #arrive(at: number): void {
     this.#move = null;
     this.#visited = at;
+    this.#wasSlid = false;
     if (!this.#state.playing) return;
     this.#hold = READING;
     const { time } = this.#stops[at]!;
@@ -214,8 +218,9 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
 
   /** An action on a run that rests plays on. */
   #leaveBranch(now: SessionState, before: SessionState): void {
-    const playsOn = this.#rests && now.branch > before.branch;
+    const playsOn = this.#rests && now.branch > before.branch && !now.isSliding;
     this.#clear();
+    this.#wasSlid = now.isSliding === true;
     this.#awaitsSteps = true;
     if (playsOn) this.#playback.play();
   }

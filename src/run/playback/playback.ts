@@ -189,7 +189,8 @@ export class Playback {
     return () => this.due.delete(work);
   }
 
-  private arrived(): Promise<void> {
+  /** Resolves when no seek is pending, and every run has a frame. */
+  arrived(): Promise<void> {
     return new Promise((resolve) => {
       this.arrivals.push(resolve);
       this.tellArrived();

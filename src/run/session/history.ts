@@ -2,7 +2,7 @@
  * A run's undo history: each action makes a branch, and undo returns to the one before. Methods return where the
  * playhead should go, and do not move it.
  */
-import type { BranchEdit, BranchId, BranchInfo } from '../../../workers/service/contract.ts';
+import { isBySlider, type BranchEdit, type BranchId, type BranchInfo } from '../../../workers/service/contract.ts';
 import type { Action, Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Drawing } from '../../../workers/core/model/placement.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
@@ -17,7 +17,7 @@ import {
   trunkAt,
 } from '../state/branches.ts';
 import type { Stop } from '../playback/shared-clock.ts';
-import type { SessionState } from '../state/types.ts';
+import type { Playhead, SessionState } from '../state/types.ts';
 import type { OpenSession } from './session.ts';
 
 /**
@@ -106,6 +106,7 @@ export class RunHistory {
     const replaced = this.state.replaced?.[branch];
     this.turnTo(replaced?.branch ?? info.parent, { undone: [...undone, branch], problem: null });
     if (replaced) return replaced;
+    if (isBySlider(info.edit)) return this.now();
     if (continuesAction(info)) return this.undo();
     return isRenaming(info)
       ? this.here()
@@ -129,6 +130,20 @@ export class RunHistory {
     if (branch === before || !findBranch(branches, branch)) return null;
     this.turnTo(branch, { undone: [] });
     return { branch, ...momentIn(branches, before, branch, this.session.player.screen.playhead) };
+  }
+
+  /**
+   * Switches to the branch of a slider's value, or back to the one in which its drag began.
+   * @param start that branch, and the place to which Undo returns
+   */
+  slideTo(branch: BranchId, start: Playhead & { readonly branch: BranchId }): void {
+    const { previewBranches = [], replaced, branch: passed } = this.state;
+    const previews = [...previewBranches, ...(passed === start.branch ? [] : [passed])];
+    this.turnTo(branch, {
+      previewBranches: previews.filter((each) => each !== branch),
+      problem: null,
+      ...(branch !== start.branch && { undone: [], replaced: { ...replaced, [branch]: start } }),
+    });
   }
 
   private get state(): SessionState {
@@ -170,8 +185,14 @@ export class RunHistory {
   /** Where the playhead goes to show the edit that created a branch; for an edit of the initial network, the start. */
   private stopAt(info: BranchInfo): Stop {
     if (isRenaming(info)) return this.here();
+    if (isBySlider(info.edit)) return this.now();
     if (info.early) return { branch: info.branch, event: null, time: info.forkTime };
     return { branch: info.branch, event: info.edit?.kind === 'draw' ? -1 : info.forkEvent, time: info.forkTime };
+  }
+
+  /** The playhead's time, in the current branch. */
+  private now(): Stop {
+    return { branch: this.state.branch, event: null, time: this.session.player.screen.playhead.time };
   }
 
   private here() {

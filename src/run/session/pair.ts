@@ -4,7 +4,14 @@
  * undone and redone as a single action.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Result, BranchEdit, BranchId, OpenRequest, SharedActions } from '../../../workers/service/contract.ts';
+import {
+  isBySlider,
+  type Result,
+  type BranchEdit,
+  type BranchId,
+  type OpenRequest,
+  type SharedActions,
+} from '../../../workers/service/contract.ts';
 import type { Action, Intervention } from '../../../workers/core/model/intervention.ts';
 import { isSystem } from '../../../workers/core/model/members.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
@@ -181,6 +188,12 @@ export class Pair {
     await this.warnOfDifferences(run, repeated ? this.listLeftOut(repeated) : []);
   }
 
+  /** Counts branches that were made outside this class as one action, which is the latest. */
+  addAction(made: ActionBranches): void {
+    this.actions.push(made);
+    this.store.setState({ actions: this.actions.length });
+  }
+
   /** Undoes the latest action, or redoes the one that was undone last, in every run that has the action. */
   turn(way: 'undo' | 'redo'): void {
     const affected = way === 'undo' ? this.lastDone() : this.lastUndone();
@@ -210,13 +223,13 @@ export class Pair {
 
   /**
    * The runs changed by the latest action since the comparison began, or by any once Undo has made them the same. An
-   * edit of only one design does not count, unless it is of its settings.
+   * edit of only one design does not count, unless it is of its settings. After a slider, the two are compared.
    */
   actedIn(): readonly OpenSession[] {
     return this.lastDone().filter((run, _at, affected) => {
       const { edit, branch } = branchOf(run);
       const isAction = edit !== null && (edit.kind !== 'draw' || edit.do.kind === 'settings' || affected.length > 1);
-      return isAction && (this.numberOf(run, branch) > this.actionsBefore || this.areSame());
+      return isAction && !isBySlider(edit) && (this.numberOf(run, branch) > this.actionsBefore || this.areSame());
     });
   }
 

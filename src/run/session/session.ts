@@ -298,7 +298,8 @@ export class OpenSession implements Session {
     return chunk;
   }
 
-  private inTurn(work: () => Promise<void>): Promise<void> {
+  /** Does `work` once the results of all earlier actions are on the screen. */
+  inTurn(work: () => Promise<void>): Promise<void> {
     const { playback } = this.player;
     const attempt = async (): Promise<void> => {
       await this.runs[0]?.recovery;
@@ -310,7 +311,7 @@ export class OpenSession implements Session {
   }
 
   /** This session alone, or both sessions of a side-by-side comparison. */
-  private get runs(): readonly OpenSession[] {
+  get runs(): readonly OpenSession[] {
     return this.pair?.runs ?? [this];
   }
 

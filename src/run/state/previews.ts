@@ -5,7 +5,7 @@ import type { SessionState } from './types.ts';
 export const ownBranch = ({ previewedFailure, branch }: SessionState): BranchId =>
   previewedFailure?.left.branch ?? branch;
 
-/** Leaves out the previews of failures, except those that lead to `current` or to a branch of the user's. */
+/** Leaves out the previews of failures and of values, except those that lead to `current` or to a branch of the user's. */
 export function withoutPreviews(
   { branches, branch, previewBranches }: SessionState,
   current = branch,

@@ -140,7 +140,9 @@ type HistoryState = {
   readonly replaced?: Readonly<Record<BranchId, Playhead & { readonly branch: BranchId }>>;
   readonly moves?: readonly Move[];
   readonly drafts: readonly Draft[];
-  /** The branches that were made only to illustrate weak spots. */
+  /** A slider is held. Key steps, answers and verdicts wait for its last value. */
+  readonly isSliding?: boolean;
+  /** The branches that were made only to illustrate weak spots, or for the values that a slider has passed. */
   readonly previewBranches?: readonly BranchId[];
   /** The current branch only illustrates a weak spot. `close` returns to the place that was `left` for it. */
   readonly previewedFailure?:

@@ -25,6 +25,8 @@ export type StepsRequest = {
   readonly wording: FamilySteps;
   /** One run, or A and B. */
   readonly tapes: readonly Tape[];
+  /** The same runs after sliders were moved. `tapes` decide which steps are sought, and these are searched for them. */
+  readonly moved?: readonly Tape[] | undefined;
   /** The scenario as its author wrote it. */
   readonly original: Scenario;
   /** The interventions of each run before its last action. Default: all but the latest that the scenario lacks. */
@@ -148,8 +150,12 @@ function findAnswerLimit({ suggestion, opening }: Scenario, actedAt: Nanoseconds
 
 /** `missing` is a named step that does not occur. The steps are then what happens next. */
 export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { readonly missing?: NamedStep }> {
-  const { tapes, original, wording, unedited, added = [], hasNewSettings } = request;
+  const { moved, original, wording, unedited, added = [], hasNewSettings } = request;
+  const tapes = moved ?? request.tapes;
   const { suggestion = {} } = original;
+  const asMoved = moved && { ...request, tapes: moved, moved: undefined, unedited: undefined };
+  // The sliders may have arrived at values for which the author has written.
+  if (asMoved && [{}, suggestion].some((each) => areSuggested(asMoved, each))) return yield* findKeySteps(asMoved);
   const isSuggested = areSuggested(request, suggestion);
   const actions = request.isCompared && !isSuggested ? findActionsBetween(request) : findActions(request, isSuggested);
   const actedAt = actions?.find((action) => action !== null)?.at.time;
@@ -171,8 +177,9 @@ export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { read
   const found: KeyStep[] = [];
   for (const [at, tape] of tapes.entries()) {
     const own = named.filter((step) => (step.in ?? 'A') === 'AB'[at]);
-    const { steps, missing } = yield* findNamed(tape, own, from, wording);
-    if (missing) return { ...(yield* findNext()), missing };
+    const { steps, missing } = yield* findNamed(tape, own, from, wording, moved !== undefined);
+    // With other values the story may end sooner.
+    if (missing && !(moved && steps.length > 0)) return { ...(yield* findNext()), missing };
     found.push(...steps);
   }
   const leadsToEnd = answerAt ? answerAt === 'end' : quotesCount(suggestion, tapes.length > 1);

@@ -82,12 +82,23 @@ function foldsFor(named: readonly NamedStep[], setup: Setup): NonNullable<Setup[
   return named.some(({ note }) => note?.startsWith('check.')) ? 'invariants' : leastFolds(setup);
 }
 
-/** @returns the steps, and the first named step that does not occur */
+/** A step in the words that its last note has in any run. None for a step that names no note. */
+function inGeneralWords({ run, members }: Chosen, sentences: Sentences): Chosen[] {
+  const last = members.at(-1)!;
+  const wording = wordingOf(last, sentences) ?? {};
+  return last.key === '' ? [] : [{ run, members: [last], wording, isLike: () => false }];
+}
+
+/**
+ * @param hasOtherValues the steps were written for other settings, so their own words may be false of this run
+ * @returns the steps, and the first named step that does not occur
+ */
 export function* findNamed(
   tape: Tape,
   named: readonly NamedStep[],
   from: Nanoseconds,
   { sentences = {}, labels = {} }: FamilySteps,
+  hasOtherValues = false,
 ): Pausable<{ readonly steps: KeyStep[]; readonly missing: NamedStep | undefined }> {
   const folds = foldsFor(named, tape.setup);
   const kernel = yield* kernelBefore(tape, Math.min(from, named[0]?.time ?? from), { folds });
@@ -102,5 +113,8 @@ export function* findNamed(
     if (!search.sought) end = Math.min(end, event.event + EVENTS_AFTER);
     return event.event >= end;
   });
-  return { steps: makeSteps(search.chosen, happenings, tape.setup, labels), missing: search.sought };
+  const chosen = search.chosen.flatMap((step, at) =>
+    hasOtherValues && (named[at]!.says ?? named[at]!.why ?? named[at]!.label) ? inGeneralWords(step, sentences) : step,
+  );
+  return { steps: makeSteps(chosen, happenings, tape.setup, labels), missing: search.sought };
 }

@@ -16,3 +16,7 @@ export function listDropped({ edit, facts, interventions }: BranchInfo): readonl
   const ids = new Set([...nodes, ...links].map(({ id }) => id));
   return interventions.filter((each) => listHit(each.do).some((id) => !ids.has(id)));
 }
+
+export function isBySlider(edit: BranchEdit | null | undefined): boolean {
+  return edit?.kind === 'draw' && edit.do.kind === 'settings' && edit.do.bySlider === true;
+}

@@ -127,7 +127,7 @@ export type Drawing =
     }
   /**
    * Changes settings, as `--set`, `--bug` and `--seed` do. With `replacesLive`, they take the place of the user's live
-   * changes of the same settings.
+   * changes of the same settings. After a change `bySlider`, the playhead and the key steps stay with the same story.
    */
   | {
       readonly kind: 'settings';
@@ -135,6 +135,7 @@ export type Drawing =
       readonly bugs?: readonly string[];
       readonly seed?: number;
       readonly replacesLive?: true;
+      readonly bySlider?: true;
     }
   /** Applies `changes` to the network, and sets up a different protocol on it. */
   | { readonly kind: 'run'; readonly runs: Runs; readonly changes: readonly NetworkChange[] };

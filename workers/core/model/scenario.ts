@@ -1,4 +1,5 @@
 import type { InEachLanguage } from './presentation/language.ts';
+import type { Slider } from './presentation/slider.ts';
 import type { StageView } from './presentation/stage-view.ts';
 import type { Suggestion } from './presentation/suggestion.ts';
 import type { AddressedIntervention } from './intervention.ts';
@@ -116,6 +117,8 @@ export type Scenario = {
   readonly suggestion?: Suggestion;
   /** The view that explains the run. Default: the one in its family's `stage-views.ts`. */
   readonly view?: StageView;
+  /** The settings that stand under the picture. Default: those in its family's `sliders.ts`. */
+  readonly sliders?: readonly Slider[];
   readonly seed: number;
   readonly topology: Topology;
   readonly processes: readonly ProcessSpec[];

@@ -64,13 +64,23 @@ export class KeyframeStore {
     return strip;
   }
 
+  /** Drops the keyframes of a branch, except those that another branch shares. */
+  close(strip: Strip): void {
+    this.#strips.delete(strip);
+    const shared = new Set([...this.#strips].flatMap(({ keyframes }) => keyframes));
+    for (const keyframe of strip.keyframes.filter((each) => !shared.has(each))) {
+      this.#bytes -= this.#costs.get(keyframe)?.added ?? 0;
+      this.#costs.delete(keyframe);
+    }
+  }
+
   /**
    * Snapshots the simulation state if its event number is a multiple of the keyframe interval and has no keyframe yet.
    */
   keep(strip: Strip, world: World): void {
     const last = strip.keyframes.at(-1);
     const gap = world.nodes.length + world.links.length > SMALL_NETWORK_MAX ? 2 * this.#gap : this.#gap;
-    if (world.event % gap !== 0 || (last && last.event >= world.event)) return;
+    if (world.event % gap !== 0 || (last && last.event >= world.event) || !this.#strips.has(strip)) return;
     const keyframe = copyWorld(world);
     strip.keyframes.push(keyframe);
     this.#costs.set(keyframe, { added: 0, freed: 0 });

@@ -262,6 +262,11 @@ export class Tape {
     this.#replay = null;
   }
 
+  /** Gives the keyframes' memory back to the store. A reader that is still at work can finish. */
+  close(): void {
+    this.#store.close(this.#strip);
+  }
+
   /**
    * Caches a simulation state as a temporary snapshot for later seeks. The caller must not change the state afterwards.
    */

@@ -228,6 +228,7 @@ export const drawingSchema = v.variant('kind', [
     set: jsonObject,
     ...bugsAndSeed,
     replacesLive: v.exactOptional(v.literal(true)),
+    bySlider: v.exactOptional(v.literal(true)),
   }),
   object({ kind: v.literal('rename'), node: name, label }),
   object({ kind: v.literal('run'), runs, changes: changesSchema }),

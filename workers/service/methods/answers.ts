@@ -11,7 +11,8 @@ import { memberChangesIn } from '../../core/model/members.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { Urgency } from '../jobs.ts';
 import { requestedScenario } from '../requested-scenario.ts';
-import type { Branch, Run } from '../run.ts';
+import type { Branch } from '../branch.ts';
+import type { Run } from '../run.ts';
 import { resultOf, type Service } from './service.ts';
 
 const loadBranches = () => import('../../analysis/answer/branches.ts');

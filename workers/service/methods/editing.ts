@@ -1,6 +1,6 @@
 /** The methods that the scenario editors call, and those that make a branch from an edit. */
 import type { BranchEdit, RunBranch, Simulator } from '../contract.ts';
-import { InputError } from '../../io/text/input-error.ts';
+import { InputError, unlessInvalid } from '../../io/text/input-error.ts';
 import { checkIntervention, namesOf } from '../../io/scenarios/scenario.ts';
 import { checkMemory } from '../../io/scenarios/size.ts';
 import { Urgency } from '../jobs.ts';
@@ -90,6 +90,17 @@ export function editingMethods(service: Service) {
       const registry = await registryFor(own.scenario, service.catalog);
       const planned = await resultOf(async () => planDesign(action, { ...own, registry }));
       return planned.ok ? planned.value : { says: planned.problem };
+    },
+
+    async release({ run, branch }) {
+      if (runs.tape(run, branch)) runs.find(run, branch).branch.release();
+    },
+
+    async settings({ run, branch }, names) {
+      const setup = runs.tape(run, branch)?.setup;
+      if (!setup) return [];
+      const { settingIn } = await import('../../analysis/lessons/settings.ts');
+      return names.flatMap((name) => unlessInvalid(() => settingIn(setup, name)) ?? []);
     },
 
     async offers() {

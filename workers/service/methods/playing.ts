@@ -17,7 +17,7 @@ export function playingMethods(service: Service) {
   return {
     async chunk(request, slot, port) {
       const { run, branch } = runs.find(request.run, request.branch);
-      for (const other of run.branches) if (other !== branch) other.tape.rest();
+      for (const other of run.branches) if (other !== branch) other.computed?.rest();
       const { tape } = branch;
       const isFar = slot === 'current' && request.first > tape.events;
       const steps = recordChunk(tape, request);
