@@ -102,7 +102,7 @@ const modes: { readonly [line: string]: readonly string[] } = {
   list: [],
   'show design.yaml': ['--json'],
   'show design.yaml --short': [],
-  'run design.yaml': [],
+  'run design.yaml': ['--no-digest'],
   'run routing-count-to-infinity --steps --until 2s --json': [],
   'routes graph.dot': [],
   'routes graph.dot --steps': [],

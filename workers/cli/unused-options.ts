@@ -17,6 +17,9 @@ const ofMerge: Rule = (name, { merge }) =>
 const ofWeakSpots: Rule = (name, options) =>
   ofMerge(name, options) || (name === 'verbose' && options['json'] === true && 'with --json, which has everything');
 
+const ofRun: Rule = (name, { json, steps }) =>
+  name === 'verbose' && (json ? 'with --json, which has everything' : steps === true && 'with --steps');
+
 const ofHunt: Rule = (name, options) =>
   ofMerge(name, options) || (name === 'effort' && options['faults'] === 'none' && 'with --faults none');
 
@@ -42,7 +45,14 @@ const ofRoutes: Rule = (name, { steps, set = [] }) => {
   return name === 'set' && steps === true && hasOthers && 'with --steps, but for infinity and splitHorizon';
 };
 
-const rules = { routes: ofRoutes, hunt: ofHunt, sweep: ofMerge, 'weak-spots': ofWeakSpots, maelstrom: ofMaelstrom };
+const rules = {
+  run: ofRun,
+  routes: ofRoutes,
+  hunt: ofHunt,
+  sweep: ofMerge,
+  'weak-spots': ofWeakSpots,
+  maelstrom: ofMaelstrom,
+};
 
 /** Warns of each given option that has no effect. `--strict` refuses it, since the check is not the one asked for. */
 export function watchUnusedOptions(command: Command, terminal: Terminal): void {

@@ -76,9 +76,11 @@ function describeEarlyEnd(kernel: Kernel, end: End): string | null {
   const time = measuredAt(kernel, end);
   const ends = `The run ends at ${seconds(end.events === Infinity && !end.atQuiescence ? end.until : time)}`;
   // A fault that is planned to outlast the scenario has been checked.
+  const { horizon, interventions: planned } = setup.scenario;
+  const isPlannedLate = (at: Nanoseconds) => at > horizon && planned.some((each) => each.at.time === at);
   const next = setup.interventions
     .slice(world.intervention)
-    .find(({ at, do: action }) => at.time <= setup.scenario.horizon || !isRepair(action));
+    .find(({ at, do: action }) => !isRepair(action) || !isPlannedLate(at.time));
   if (next) {
     const action = [next.do.kind, 'node' in next.do && next.do.node]
       .filter((word) => typeof word === 'string')

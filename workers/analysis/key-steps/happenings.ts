@@ -96,7 +96,8 @@ export function happeningsOf(event: TapeEvent, { world }: Kernel, notes?: readon
   if (input.kind === 'supervise' && effects.length > 0) {
     found.push({ source: 'supervise', key: `supervise.${input.action}`, args: { node }, event });
   }
-  if (input.kind === 'drop') {
+  // What was still under way to a removed node is lost with it, and no event of its own.
+  if (input.kind === 'drop' && !world.nodes[world.nodeIndices.get(input.to) ?? -1]?.removed) {
     const { source, message, process } = world.lastDropped!.packet;
     const way = { from: world.nodes[source]!.spec.id, to: input.to, link: input.link ?? null };
     const args = { node, ...way, message: messageName(message) ?? process, form: process };

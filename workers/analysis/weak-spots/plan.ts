@@ -94,7 +94,9 @@ function describeOutage(kernel: Kernel, report: WorkReport, from: Nanoseconds): 
   const states = report.periods.flatMap(({ to, state }) => (to === null || to > from ? state : []));
   const state = outageStates.find((each) => states.includes(each)) ?? 'falling-behind';
   if (state === 'falling-behind' && new CapacityRun(kernel).judge(report.headline.time).hasKeptUp) return null;
-  return { state, bottleneck: kernel.folds.system(kernel.world, 'whole', report)?.limit?.name ?? null };
+  const { limit, places = [] } = kernel.folds.system(kernel.world, 'whole', report) ?? {};
+  const [worst] = places.toSorted((a, b) => b.failed - a.failed || b.waited - a.waited);
+  return { state, bottleneck: (limit ?? worst)?.name ?? null };
 }
 
 /** @param kernel paused just before the period */

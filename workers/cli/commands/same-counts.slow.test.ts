@@ -151,7 +151,7 @@ test.each([
   const api = { is: 'service', workers: 1, work: '200ms' };
   const system = { parts: { users: { is: 'clients', rate: '15/s', calls: 'api' }, api }, until: '4s', ...stated };
   const { out } = await say(['run', temporaryFile('system.yaml', JSON.stringify(system))]);
-  expect(out).toMatch(new RegExp(`failed, [1-9]\\d ${word}`));
+  expect(out).toMatch(new RegExp(`late, [1-9]\\d ${word}`));
 });
 
 test('run does not call a run healthy in whose last second messages were lost', async () => {

@@ -26,7 +26,7 @@ const inRepository = (file: string): string => path.join(import.meta.dirname, '.
 
 /** @returns the lines of commands that take `--json`, by the name of their group */
 function exampleCommands(): { readonly [group: string]: readonly string[] } {
-  const system = temporaryFile('system.yaml', `${PARTS}events: [{ at: 1s, crash: api }]`);
+  const system = temporaryFile('system.yaml', `${PARTS.replace('20/s', '200/s')}events: [{ at: 1.8s, crash: api }]`);
   const design = temporaryFile('design.yaml', `${PARTS}expect: [reliability >= 99%]`);
   const question = temporaryFile('question.yaml', `${PARTS}suggestion: { set: { api.work: 30ms } }`);
   const graph = temporaryFile('graph.json', JSON.stringify(GRAPH));

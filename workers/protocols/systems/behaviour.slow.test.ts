@@ -363,16 +363,14 @@ test.each(['kafka', 'rabbitmq'])('the inspector of a slow consumer of %s shows t
   expect(['reader-1', 'reader-2', 'api'].map(backlogAt)).toEqual([`${waiting}`, `${waiting}`, undefined]);
 });
 
-test('the page’s warning names the part at which the requests fail', () => {
+test('failures are counted at the first dead part that a request meets', () => {
   const { kernel } = run(
     { users: users({ calls: ['api'], requests: 400 }), api: fixed(1, { calls: ['a', 'b'] }), a: fixed(1), b: fixed(1) },
     { seconds: 4, events: ['a', 'b'].map((node) => [1, { kind: 'crash', node }]) },
   );
   const { folds, world } = kernel;
-  expect(folds.system(world, 'whole', folds.report(world)!)!.warning).toMatchObject({
-    key: 'service.cause.part.down',
-    args: { part: 'a' },
-  });
+  const { places } = folds.system(world, 'whole', folds.report(world)!)!;
+  expect(places.toSorted((one, other) => other.failed - one.failed)[0]).toMatchObject({ name: 'a' });
 });
 
 test('a dead broker is an outage at once, however slow its consumer is', () => {

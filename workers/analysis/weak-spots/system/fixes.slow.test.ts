@@ -159,8 +159,8 @@ test('a row leads to a request that the failure has harmed, and not to an ordina
   pay: service
   feed: { is: service, work: 5ms, errors: 2% }`;
   const reasons = await search(file, 'crash').follow('pay');
-  expect(reasons).toContain('pay');
-  expect(reasons).not.toContain('feed');
+  expect(reasons).toContain('users');
+  expect(reasons).not.toContain('bots');
 });
 
 test('a part’s row has the links that lead to it', () => {

@@ -41,9 +41,9 @@ export async function writeReadersFiles(folder: string): Promise<void> {
   const write = (name: string, content: string | Uint8Array): void => writeFileSync(path.join(folder, name), content);
   const copy = (name: string, source: string): void => copyFileSync(path.join(root, source), path.join(folder, name));
   const first = (language: string, file: string): string => blocksOf(language).find((each) => each.file === file)!.text;
-  for (const name of ['results', 'shards']) mkdirSync(path.join(folder, name));
+  for (const name of ['results', 'shards', 'examples']) mkdirSync(path.join(folder, name));
   write('my-system.yaml', first('yaml', 'docs/guide.md'));
-  for (const name of ['before.yaml', 'after.yaml']) write(name, SMALL_SYSTEM);
+  for (const name of ['before.yaml', 'after.yaml', 'examples/before.yaml']) write(name, SMALL_SYSTEM);
   write('election.js', first('js', 'docs/algorithms.md'));
   write('shop.yaml', first('yaml', 'docs/systems.md'));
   write('morning.csv', first('csv', 'docs/request-logs.md'));

@@ -89,7 +89,7 @@ function listFull(parts: readonly Part[], period: Period): Limit[] {
 }
 
 /**
- * The limit: a part that was full and is saturated (if none is saturated, any that was full), or else the busiest place.
+ * The limit: the most loaded part that was full and is saturated (if none is saturated, any that was full), or else the busiest place.
  * Full parts come first, as a balancer has no load to measure.
  * @param places the highest load first
  */
@@ -99,8 +99,10 @@ export function findLimit(places: readonly Saturation[], parts: readonly Part[],
   const isUnblocked = ({ name }: Saturation | Limit): boolean => !blocked.includes(name);
   const saturations = places.filter(isUnblocked);
   const saturated = saturations.filter(({ load, utilisation }) => Math.min(load, utilisation) >= SATURATED);
-  const isSaturated = ({ name }: Limit): boolean => saturated.some((each) => each.name === name);
-  const full = allFull.filter(isUnblocked).find((each) => saturated.length === 0 || isSaturated(each));
+  const [full] =
+    saturated.length > 0
+      ? saturated.flatMap(({ name }) => allFull.filter((each) => each.name === name))
+      : allFull.filter(isUnblocked);
   const busiest = saturations.find(({ utilisation }) => utilisation >= BUSY);
   return full ?? (busiest ? { ...busiest, reason: 'busy' } : null);
 }
