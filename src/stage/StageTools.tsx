@@ -27,13 +27,13 @@ const tools: readonly { readonly tool: Tool; readonly icon: IconName; readonly s
   { tool: 'add', icon: 'plus', shortcut: 'N' },
 ];
 
-type Props = { readonly session: Session; readonly fit: () => void } & Pick<
+type Props = { readonly session: Session; readonly fit: () => void; readonly isFitted: boolean } & Pick<
   ComponentProps<typeof PartitionDialog>,
   'preview' | 'scene'
 >;
 
 /** The toolbar that selects the pointer's tool. */
-export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
+export function StageTools({ session, fit, isFitted, preview, scene }: Props): ReactNode {
   const text = useText();
   const current = useStore(session.store, (state) => state.tool);
   const [dividing, setDividing] = useState(false);
@@ -69,6 +69,8 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
     return () => document.removeEventListener('keydown', listen);
   }, [fixed]);
   const toggle = (tool: Tool): void => session.store.setState({ tool: current === tool ? 'select' : tool });
+  // The scissors are put down by their own button, so most users need no other tool.
+  const isSpare = (tool: Tool): boolean => tool !== 'scissors' && !drawing;
   return (
     <div className="tools" role="toolbar" aria-label={text('stage.tools')}>
       {(hasSource || drawing) && isAlone ? <ViewButtons session={session} /> : null}
@@ -91,7 +93,7 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
           icon={icon}
           name={text(`stage.tool.${tool}`)}
           shortcut={shortcut}
-          className={current === tool ? `${tool} on` : tool}
+          className={classes(tool, { on: current === tool, indetails: isSpare(tool) })}
           aria-pressed={current === tool}
           onClick={() => toggle(tool)}
         />
@@ -99,7 +101,7 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
       {fixed ? null : (
         <IconButton icon="divide" name={text('stage.tool.partition')} shortcut="⇧P" onClick={() => setDividing(true)} />
       )}
-      <IconButton className="fit" icon="fit" name={text('stage.tool.fit')} shortcut="0" onClick={fit} />
+      <IconButton className={classes('fit', { indetails: isFitted })} icon="fit" name={text('stage.tool.fit')} shortcut="0" onClick={fit} />
       <IconButton
         className={classes('legendbutton only-phone', { on: enlarged })}
         icon="about"

@@ -272,6 +272,10 @@ export class Arrangement {
     });
   }
 
+  get isFitted(): boolean {
+    return this.parts.camera().fitted && !this.parts.sheet.moved;
+  }
+
   /** Lays out the nodes that have lanes to fit the stage. @returns false if no node has a lane */
   private layLanes(links: readonly LinkSpec[], top = 0): boolean {
     const { sheet } = this.parts;
@@ -419,7 +423,7 @@ export class Arrangement {
     this.controls = controls;
     this.bars = measureBars(controls, this.size);
     const isZoomedIn = this.scene.nodes.some((node) => !this.isInView(node, 0));
-    const mayMove = (this.parts.camera().fitted && !this.parts.sheet.moved) || (isAtStep && !isZoomedIn);
+    const mayMove = this.isFitted || (isAtStep && !isZoomedIn);
     if (mayMove && (this.isCovered || (isAtStep && !this.scene.lanes && !this.showsAll))) this.fit();
   }
 

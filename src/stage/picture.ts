@@ -222,6 +222,7 @@ export class StagePicture {
       hasGossip: this.gossip.wanted,
       hasArrows: this.arrows.wanted,
       hasLanes: lanes !== null,
+      isFitted: arrangement.isFitted,
     });
   }
 

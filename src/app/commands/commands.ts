@@ -1,5 +1,5 @@
 /** The commands that apply to a whole run: one list for the keyboard, the palette and the sheet of shortcuts. */
-import { firstPage } from '../../panels/shared/drawer-pages.ts';
+import { toggleDrawer } from '../../panels/shared/drawer-pages.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
 import { nextSpeed } from '../../run/playback/speeds.ts';
@@ -100,6 +100,3 @@ function changeSpeed({ store }: Session, direction: 1 | -1): void {
   store.setState(({ speed }) => ({ speed: nextSpeed(speed, direction), isAuto: false }));
 }
 
-function toggleDrawer(session: Session): void {
-  session.store.setState(({ drawer }) => ({ drawer: drawer === 'closed' ? firstPage(session) : 'closed' }));
-}

@@ -3,8 +3,10 @@ import { useStore } from 'zustand';
 import { AnswerCard } from '../../panels/answer/AnswerCard.tsx';
 import { DesignCard, offersWeakSpots } from '../../panels/weak-spots/DesignCard.tsx';
 import { CompareContext } from '../../run/session/compare-context.ts';
+import { showsDetails } from '../../run/state/details.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
+import { hasParts } from '../../stage/useIsSheet.ts';
 import { NavigationContext } from '../routing/navigation.ts';
 
 /** The answer, and below it the questions about the whole design. The list of weak spots takes the answer's place. */
@@ -22,10 +24,12 @@ export function AnswerColumn({ session }: { readonly session: Session }): ReactN
   const isAlone = useRuns(session).length < 2;
   const isOffered = useStore(session.store, offersWeakSpots) && isAlone;
   const showsList = useStore(session.store, ({ showsWeakSpots }) => showsWeakSpots === true) && isOffered;
+  // Whoever opens a textbook's scenario has no design to review.
+  const isAsked = useStore(session.store, (state) => hasParts(state) || showsDetails(state)) || showsList;
   return (
     <>
       {showsList ? null : <AnswerCard session={session} compareSettings={canCompare ? compareSettings : undefined} />}
-      {isOffered ? <DesignCard session={session} /> : null}
+      {isOffered && isAsked ? <DesignCard session={session} /> : null}
     </>
   );
 }

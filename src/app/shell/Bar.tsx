@@ -6,7 +6,7 @@ import { IconButton } from '../../base/ui/IconButton.tsx';
 import { MenuButton } from '../../base/ui/MenuButton.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { Brand, LanguageButton, ThemeButton } from './Choices.tsx';
+import { Brand, LanguageButton } from './Choices.tsx';
 import type { CommandActions } from '../commands/commands.ts';
 import { keyName } from '../../base/ui/keys.ts';
 import { OpenFileContext } from '../../dialogs/open/OpenFile.tsx';
@@ -14,7 +14,6 @@ import { COURSE_HASH } from '../../run/persistence/route.ts';
 import { ownItems } from './own-items.ts';
 import { SkipLinks } from './SkipLinks.tsx';
 import { NewerPage } from './NewerPage.tsx';
-import { ScenarioMenu } from './ScenarioMenu.tsx';
 import { useHistory } from '../commands/useHistory.ts';
 import { useShortcuts } from '../commands/useShortcuts.ts';
 import { useTypedAhead } from '../commands/useTypedAhead.ts';
@@ -36,30 +35,21 @@ export function Bar({ actions, opened, open }: Props): ReactNode {
   const language = useLanguage();
   const { scenario } = useStore(session.store, (state) => state.info);
   const { title } = scenario.text[language];
-  const calm = useStore(session.store, (state) => state.calm);
   return (
     <header className="bar">
       <SkipLinks session={session} />
       <Brand />
       <Places />
-      <h1 className="titlebox">{calm ? title : <ScenarioMenu session={session} title={title} />}</h1>
-      <span className="sub">{text('app.seed', { seed: scenario.seed })}</span>
-      <span className="sub models">{modelsOf(scenario)[0]}</span>
+      <h1 className="titlebox">{title}</h1>
+      <span className="sub indetails">{text('app.seed', { seed: scenario.seed })}</span>
+      <span className="sub indetails models">{modelsOf(scenario)[0]}</span>
       {scenario.bugs.length > 0 ? (
         <span className="sub rulesoff">{text('rules.off', { count: scenario.bugs.length })}</span>
       ) : null}
       <span className="grow" />
       <History session={session} />
-      <IconButton
-        className="only-desk"
-        icon="search"
-        name={text('app.find')}
-        shortcut={keyName('K', 'command')}
-        onClick={() => open('palette')}
-      />
       <span className="grp choices">
         <LanguageButton />
-        <ThemeButton />
       </span>
       <button type="button" className="btn primary only-desk" onClick={() => open('share')}>
         {text('app.share')}
@@ -102,8 +92,7 @@ function Places(): ReactNode {
 /** The undo and redo buttons, each labelled with its action. */
 function History({ session }: { readonly session: Session }): ReactNode {
   const { undo, redo } = useHistory(session);
-  const calm = useStore(session.store, (state) => state.calm);
-  if (calm && !undo.possible && !redo.possible) return null;
+  if (!undo.possible && !redo.possible) return null;
   return (
     <span className="grp history">
       <IconButton

@@ -31,6 +31,7 @@ import { hasCode, isWriting, useShowsParts } from '../../stage/useIsSheet.ts';
 import { isServed } from '../../run/code/addresses.ts';
 import { awaitedCode } from '../../run/code/awaited-code.ts';
 import { isEditingLesson } from '../../run/state/lesson.ts';
+import { showsDetails } from '../../run/state/details.ts';
 import { useMedia } from '../../base/ui/useMedia.ts';
 
 const Said = lazyComponent(() => import('../../dialogs/share/SharedComment.tsx'), 'SharedComment');
@@ -178,6 +179,7 @@ export function FullScreen({ session, first, pair }: ScreenProps): ReactNode {
   const isCode = useStore(session.store, hasCode);
   const isEditing = useStore(session.store, isEditingLesson);
   const calm = useStore(session.store, (state) => state.calm ?? false);
+  const showsdetails = useStore(session.store, showsDetails);
   // A lesson asks its own questions, and nothing can be changed in a recorded run.
   const hasAnswer = useStore(session.store, ({ lesson, info }) => !lesson && !info.fixed);
   const deferredUi = useDeferredUi(session);
@@ -187,7 +189,6 @@ export function FullScreen({ session, first, pair }: ScreenProps): ReactNode {
     Bar,
     Caption,
     Drawer,
-    DrawerOpener,
     Inspector,
     LiveMetrics,
     keepFocus,
@@ -209,7 +210,7 @@ export function FullScreen({ session, first, pair }: ScreenProps): ReactNode {
   const answer = <RetryBoundary>{hasAnswer ? <deferredUi.AnswerColumn session={session} /> : null}</RetryBoundary>;
   return (
     <OpenMenuContext value={open}>
-      <div className={classes('app', { compares: pair !== null, calm })}>
+      <div className={classes('app', { compares: pair !== null, calm, showsdetails })}>
         <Bar actions={actions} opened={opened} open={open} />
         <RetryBoundary>
           <LiveMetrics session={session} />
@@ -220,7 +221,6 @@ export function FullScreen({ session, first, pair }: ScreenProps): ReactNode {
         <main ref={main} className={classes('main', { enlarged })}>
           <RunStages session={session} pair={pair} deferredUi={deferredUi} sheet={sheet}>
             {table ? <StageTable session={session} /> : null}
-            <DrawerOpener session={session} />
           </RunStages>
           <deferredUi.Sliders session={session} />
           {first.store.getState().info.recorded?.comment === undefined ? null : <Said session={first} />}

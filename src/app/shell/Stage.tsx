@@ -28,6 +28,7 @@ const unknown: StageDescription = {
   hasGossip: false,
   hasArrows: false,
   hasLanes: false,
+  isFitted: true,
 };
 
 type Props = {
@@ -105,6 +106,7 @@ export function Stage({
         <StageTools
           session={session}
           fit={() => stage.current?.fit()}
+          isFitted={description.isFitted}
           preview={(links) => stage.current?.preview(links)}
           scene={() => stage.current?.scene ?? null}
         />

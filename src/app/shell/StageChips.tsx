@@ -51,7 +51,7 @@ export function StageChips(props: Props): ReactNode {
   );
 }
 
-/** The checks' status: violations first, passing checks muted. Each chip opens its page in the drawer. */
+/** The checks' status: violations, and under "Details" the checks that pass. Each chip opens its page in the drawer. */
 function Checks({ session, agreement }: Props): ReactNode {
   const text = useText();
   const index = useStore(session.store, (state) => state.index);
@@ -97,7 +97,7 @@ function Checks({ session, agreement }: Props): ReactNode {
       {isSound ? (
         <button
           type="button"
-          className={`chip ok ${weak.length > 0 || misrouted ? 'only-desk' : ''}`}
+          className={`chip ok indetails ${weak.length > 0 || misrouted ? 'only-desk' : ''}`}
           onClick={openChecks}
         >
           <Icon name="check" size={13} />
@@ -115,7 +115,7 @@ function Checks({ session, agreement }: Props): ReactNode {
           <span>{text(misrouted.key, misrouted.args, longNames(session))}</span>
         </span>
       ) : null}
-      {agreed?.agree && !misrouted ? <span className="chip only-desk">{text(agreeKey(frame), agreed)}</span> : null}
+      {agreed?.agree && !misrouted ? <span className="chip indetails only-desk">{text(agreeKey(frame), agreed)}</span> : null}
     </>
   );
 }
@@ -125,7 +125,7 @@ function Undecided({ names, open }: { readonly names: readonly string[]; readonl
   const text = useText();
   const count = names.length;
   return count === 0 ? null : (
-    <button type="button" className="chip" onClick={open}>
+    <button type="button" className="chip indetails" onClick={open}>
       <Icon name="clock" size={13} />
       <span>
         {count === 1

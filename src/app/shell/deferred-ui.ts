@@ -1,6 +1,6 @@
 /** The controls around and over the network, in one chunk that is loaded after the first picture has been drawn. */
 export { Caption } from '../../panels/caption/Caption.tsx';
-export { Drawer, DrawerOpener, StageTable } from '../../panels/drawer/Drawer.tsx';
+export { Drawer, StageTable } from '../../panels/drawer/Drawer.tsx';
 export { LiveMetrics } from '../../panels/headline/LiveMetrics.tsx';
 export { Inspector } from '../../panels/inspector/Inspector.tsx';
 export { mountInput } from '../../stage/input/mount-input.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useLanguage } from '../../base/i18n/text.ts';
-import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
+import { showsDetails } from '../../run/state/details.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useIsPseudocodeOpen } from '../../panels/pseudocode/visibility.ts';
 import type * as DeferredUi from './deferred-ui.ts';
@@ -15,7 +15,6 @@ export const placeholders: typeof DeferredUi = {
   Bar: () => <header className="bar" />,
   Caption: FirstWords,
   Drawer,
-  DrawerOpener: nothing,
   Inspector,
   LiveMetrics: () => <div className="livemetrics" />,
   // "Auto" stands still, or it might play past a key step that is not listed yet. The calm first screen lists none.
@@ -67,7 +66,5 @@ function Inspector({ session }: Props): ReactNode {
 }
 
 function Drawer({ session }: Props): ReactNode {
-  const phone = useMedia(PHONE);
-  const { calm, drawer } = session.store.getState();
-  return (phone && !calm) || drawer !== 'closed' ? <div className="drawer" /> : null;
+  return showsDetails(session.store.getState()) ? <div className="drawer" /> : null;
 }

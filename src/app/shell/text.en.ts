@@ -1,7 +1,6 @@
 /** Texts of the bar, its menus, notices and the drawer’s page names. They load after the first picture. */
 export const texts = {
   'app.scenarios': 'Scenarios',
-  'app.find-scenario': 'Find a scenario…',
   'app.seed': 'seed {seed}',
   'app.share': 'Share',
   'app.compare': 'Compare with another policy…',
@@ -36,7 +35,7 @@ export const texts = {
   'app.skip.editor': 'Skip to the editor',
   'app.skip.suggestion': 'Skip to the question',
   'app.warnings': '{count} warnings',
-  'drawer.details': 'Metrics and timeline',
+  'drawer.details': 'Details',
   'drawer.title': 'Drawer',
   'drawer.view': 'View',
   'drawer.height': 'Height of the drawer',

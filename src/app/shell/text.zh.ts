@@ -1,7 +1,6 @@
 /** 顶栏及其菜单、各种提示，以及抽屉各页的名称。 */
 export const texts = {
   'app.scenarios': '场景',
-  'app.find-scenario': '查找场景…',
   'app.seed': '种子 {seed}',
   'app.share': '分享',
   'app.compare': '与另一种策略比较…',
@@ -36,7 +35,7 @@ export const texts = {
   'app.skip.editor': '跳到编辑器',
   'app.skip.suggestion': '跳到问题',
   'app.warnings': '{count} 条提醒',
-  'drawer.details': '指标和时间线',
+  'drawer.details': '详细信息',
   'drawer.title': '抽屉',
   'drawer.view': '视图',
   'drawer.height': '抽屉高度',

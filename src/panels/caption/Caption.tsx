@@ -104,7 +104,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
         {/* Fixed buttons are at the edge, varying ones farthest from it, so nothing shifts under the pointer. */}
         {challenges.button}
         <IconButton
-          className="about only-desk"
+          className={classes('about only-desk', { indetails: !reading })}
           icon="about"
           name={text('caption.about')}
           aria-pressed={opening}

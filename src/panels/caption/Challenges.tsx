@@ -88,7 +88,7 @@ function ChallengesButton({ open, toggle }: { readonly open: boolean; readonly t
   return (
     <button
       type="button"
-      className="btn ghost breakit"
+      className="btn ghost breakit indetails"
       aria-label={name}
       title={name}
       aria-expanded={open}

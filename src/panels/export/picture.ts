@@ -13,7 +13,7 @@ export type SvgImage = { readonly text: string; readonly width: number; readonly
 
 /** Controls that are left out of the image. */
 const CONTROLS =
-  '.tools, button.chip:not(.ok, .bad), .opener, .viewswitch, .hints, .tablist, .tabs .ib, .seg, .stagetip, .stageexit, .stzoom, .cutpill button, .cutpill:has(> span:empty), .over:has(.cutpill > span:empty) .cutpointer';
+  '.tools, button.chip:not(.ok, .bad), .viewswitch, .hints, .tablist, .tabs .ib, .seg, .stagetip, .stageexit, .stzoom, .cutpill button, .cutpill:has(> span:empty), .over:has(.cutpill > span:empty) .cutpointer';
 
 /** @param below the subtitle */
 export function pictureOf(title: string, below: string): SvgImage {

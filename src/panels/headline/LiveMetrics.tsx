@@ -4,6 +4,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { showsAnswer } from '../../run/key-steps/stops.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
+import { showsDetails } from '../../run/state/details.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useInEachRun } from '../charts/useInEachRun.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
@@ -69,12 +70,12 @@ type CellProps = {
   readonly children: ReactNode;
 };
 
-/** In calm mode, a figure is not clickable. */
+/** A figure leads to its chart only while the drawer is open. */
 function Cell({ session: { store }, id, state, title, children }: CellProps): ReactNode {
-  const calm = useStore(store, (now) => now.calm);
+  const isDetailed = useStore(store, showsDetails);
   const props = { 'data-figure': id, 'data-state': state, title, children };
   const open = (): void => store.setState({ drawer: 'metrics', figure: { id } });
-  return calm ? <div {...props} /> : <button type="button" onClick={open} {...props} />;
+  return isDetailed ? <button type="button" onClick={open} {...props} /> : <div {...props} />;
 }
 
 function State({ run }: { readonly run: RunHeadline }): ReactNode {

@@ -42,6 +42,8 @@ export function KeyStepList({ session, isAlone, actedAt, answers, followed, chil
   const stepped = useStore(session.store, ({ hasKeyStepped = false }) => hasKeyStepped);
   const driving = useStore(session.store, (now) => now.showsKeyStep === true || now.isPassing === true);
   const isShown = useStore(session.store, ({ showsKeyStep = false }) => showsKeyStep);
+  // Between two steps, the caption of a paused run tells of another event.
+  const isMarked = useStore(session.store, ({ playing }) => playing) || driving;
   const list = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => keepInView(list.current!, current), [current, driving, stepped, steps.length]);
   // On a phone, the picture of a step may have been scrolled away.
@@ -69,12 +71,12 @@ export function KeyStepList({ session, isAlone, actedAt, answers, followed, chil
           {steps.map((step, at) => (
             <li
               key={at}
-              className={classes('keystep', { past: at < current, nearest: at === Math.max(0, current) })}
-              aria-current={at === current ? 'step' : undefined}
+              className={classes('keystep', { past: at < current + Number(!isMarked), nearest: at === Math.max(0, current) })}
+              aria-current={at === current && isMarked ? 'step' : undefined}
             >
               <button type="button" onClick={() => controls?.goTo(at)}>
                 <span className="number">{at + 1}</span>
-                <Sentence session={session} step={step} isDated={at === current && !driving} />
+                <Sentence session={session} step={step} isDated={at === current && isMarked && !driving} />
               </button>
             </li>
           ))}

@@ -4,7 +4,7 @@ export const texts = {
   'key-steps.following': 'What happens next',
   'key-steps.next': 'Next',
   'key-steps.back': 'Back',
-  'key-steps.details': 'Details',
+  'key-steps.details': 'All steps',
   'key-steps.answer': 'Go to the result',
   'key-steps.at-answer': 'The stage now shows the result.',
   'key-steps.by': 'by {time}',

@@ -3,7 +3,7 @@ export const texts = {
   'key-steps.following': '随后发生的事',
   'key-steps.next': '下一步',
   'key-steps.back': '上一步',
-  'key-steps.details': '详情',
+  'key-steps.details': '全部步骤',
   'key-steps.answer': '转到结果',
   'key-steps.at-answer': '画面上现在就是结果。',
   'key-steps.by': '截至 {time}',

@@ -3,6 +3,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
+import { classes } from '../../stage/scene/classes.ts';
 import { togglePseudocode } from './toggle.ts';
 import { algorithmOf, useIsPseudocodeOpen } from './visibility.ts';
 
@@ -15,7 +16,7 @@ export function PseudocodeOpener({ session }: { readonly session: Session }): Re
   return (
     <button
       type="button"
-      className="chip pseudocodechip only-desk"
+      className={classes('chip pseudocodechip only-desk', { indetails: !isOpen })}
       title={`${text('command.pseudocode')} (A)`}
       aria-label={text('drawer.name.pseudocode')}
       aria-expanded={isOpen}

@@ -57,3 +57,7 @@ export function firstPage(session: Session): 'activity' | 'streams' | 'charts' |
   if (hasStreams(session)) return 'streams';
   return charts || scenario.opening.beside ? 'charts' : 'spacetime';
 }
+
+export function toggleDrawer(session: Session): void {
+  session.store.setState(({ drawer }) => ({ drawer: drawer === 'closed' ? firstPage(session) : 'closed' }));
+}

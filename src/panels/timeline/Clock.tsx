@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { formatCount, formatInstant } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
+import { showsDetails } from '../../run/state/details.ts';
 import { stepCountOf } from './step-count.ts';
 import { shownName } from './StepBy.tsx';
 
@@ -17,7 +18,7 @@ const withoutTotal = {
   short: 'timeline.endless',
 } as const;
 
-/** The playhead's virtual time and step. It bypasses React, since it changes in every frame. */
+/** The playhead's virtual time, and under "Details" its step. It bypasses React, since it changes in every frame. */
 export function Clock({ session, goTo }: { readonly session: Session; readonly goTo: () => void }): ReactNode {
   const text = useText();
   const seconds = useRef<HTMLSpanElement>(null);
@@ -25,6 +26,7 @@ export function Clock({ session, goTo }: { readonly session: Session; readonly g
   const short = useRef<HTMLSpanElement>(null);
   const index = useStore(session.store, (state) => state.index);
   const hidden = useStore(session.store, (state) => state.hidden);
+  const isDetailed = useStore(session.store, showsDetails);
   useEffect(() => {
     let shown = NaN;
     let written = -Infinity;
@@ -58,7 +60,14 @@ export function Clock({ session, goTo }: { readonly session: Session; readonly g
       stopFrames();
       stopStore();
     };
-  }, [session, text, index, hidden]);
+  }, [session, text, index, hidden, isDetailed]);
+  const time = (
+    <b>
+      <span ref={seconds} />
+      <small> s</small>
+    </b>
+  );
+  if (!isDetailed) return <div className="clock">{time}</div>;
   return (
     <button
       type="button"
@@ -67,10 +76,7 @@ export function Clock({ session, goTo }: { readonly session: Session; readonly g
       aria-label={text('timeline.go-to')}
       onClick={goTo}
     >
-      <b>
-        <span ref={seconds} />
-        <small> s</small>
-      </b>
+      {time}
       <span ref={long} className="only-desk" />
       <span ref={short} className="only-phone" />
     </button>

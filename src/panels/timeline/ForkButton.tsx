@@ -18,7 +18,7 @@ export function ForkButton({ session, open, setOpen }: Props): ReactNode {
       <button
         ref={setButton}
         type="button"
-        className="btn ghost branchbtn"
+        className="btn ghost branchbtn indetails"
         aria-haspopup="menu"
         aria-expanded={open}
         title={`${text('timeline.fork')} (F)`}
@@ -30,7 +30,7 @@ export function ForkButton({ session, open, setOpen }: Props): ReactNode {
       {open ? (
         <ForkMenu
           session={session}
-          at={box ? { x: box.right - 252, y: box.top - 8 } : { x: 0, y: 0 }}
+          at={box?.width ? { x: box.right - 252, y: box.top - 8 } : { x: Infinity, y: Infinity }}
           close={() => setOpen(false)}
         />
       ) : null}

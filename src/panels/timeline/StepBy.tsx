@@ -28,7 +28,7 @@ export function shownName(shown: readonly string[]): string {
 function LayerChips({ all, shown, toggle }: Layers): ReactNode {
   const text = useText();
   return (
-    <fieldset className="stepby" aria-label={text('timeline.step-by')}>
+    <fieldset className="stepby indetails" aria-label={text('timeline.step-by')}>
       <span aria-hidden="true">{text('timeline.step-by')}</span>
       {all.map((layer) => {
         const isShown = shown.includes(layer);
@@ -64,7 +64,7 @@ function LayerMenu({ all, shown, toggle }: Layers): ReactNode {
     <>
       <button
         type="button"
-        className="stepbymenu"
+        className="stepbymenu indetails"
         aria-haspopup="menu"
         aria-expanded={at !== null}
         onClick={({ currentTarget }) => setAt(currentTarget.getBoundingClientRect())}

@@ -4,6 +4,8 @@ import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
+import { showsDetails } from '../../run/state/details.ts';
+import { toggleDrawer } from '../shared/drawer-pages.ts';
 import { Clock } from './Clock.tsx';
 import { ForkButton } from './ForkButton.tsx';
 import { Rail } from './Rail.tsx';
@@ -29,9 +31,26 @@ export function Transport({ session, asking, ask }: Props): ReactNode {
       <Clock session={session} goTo={() => ask('go-to')} />
       <Rail session={session} />
       <ForkButton session={session} open={asking === 'fork'} setOpen={(open) => ask(open ? 'fork' : null)} />
+      <DetailsButton session={session} />
       {/* Not loaded lazily, since the user types into it at once. */}
       {asking === 'go-to' ? <GoTo session={session} close={() => ask(null)} /> : null}
     </footer>
+  );
+}
+
+function DetailsButton({ session }: { readonly session: Session }): ReactNode {
+  const name = useText()('drawer.details');
+  const isOpen = useStore(session.store, showsDetails);
+  return (
+    <button
+      type="button"
+      className="btn ghost detailsbutton"
+      title={`${name} (S)`}
+      aria-expanded={isOpen}
+      onClick={() => toggleDrawer(session)}
+    >
+      {name}
+    </button>
   );
 }
 

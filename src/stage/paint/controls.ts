@@ -10,7 +10,7 @@ export function watchControls(
   measured: (boxes: readonly Box[]) => void,
 ): () => void {
   const stage = parent.parentElement!;
-  const controls = (): Element[] => [...stage.querySelectorAll(CONTROLS), ...document.querySelectorAll('.opener')];
+  const controls = (): Element[] => [...stage.querySelectorAll(CONTROLS)];
   const sizes = new ResizeObserver(() => {
     const { left, top } = drawing.getBoundingClientRect();
     const boxOf = (control: Element): Box => {

@@ -17,6 +17,8 @@ export type StageDescription = {
   readonly hasArrows: boolean;
   /** Whether nodes are laid out in columns, with lanes between them. */
   readonly hasLanes: boolean;
+  /** Whether the user has moved neither the view nor a node. */
+  readonly isFitted: boolean;
 };
 
 /** Reports the description whenever it changes. */
