@@ -101,7 +101,13 @@ export function StageTools({ session, fit, isFitted, preview, scene }: Props): R
       {fixed ? null : (
         <IconButton icon="divide" name={text('stage.tool.partition')} shortcut="⇧P" onClick={() => setDividing(true)} />
       )}
-      <IconButton className={classes('fit', { indetails: isFitted })} icon="fit" name={text('stage.tool.fit')} shortcut="0" onClick={fit} />
+      <IconButton
+        className={classes('fit', { indetails: isFitted })}
+        icon="fit"
+        name={text('stage.tool.fit')}
+        shortcut="0"
+        onClick={fit}
+      />
       <IconButton
         className={classes('legendbutton only-phone', { on: enlarged })}
         icon="about"

@@ -99,4 +99,3 @@ async function walkTo(end: 'cause' | 'effect', session: Session): Promise<void> 
 function changeSpeed({ store }: Session, direction: 1 | -1): void {
   store.setState(({ speed }) => ({ speed: nextSpeed(speed, direction), isAuto: false }));
 }
-

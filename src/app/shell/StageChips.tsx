@@ -115,7 +115,9 @@ function Checks({ session, agreement }: Props): ReactNode {
           <span>{text(misrouted.key, misrouted.args, longNames(session))}</span>
         </span>
       ) : null}
-      {agreed?.agree && !misrouted ? <span className="chip indetails only-desk">{text(agreeKey(frame), agreed)}</span> : null}
+      {agreed?.agree && !misrouted ? (
+        <span className="chip indetails only-desk">{text(agreeKey(frame), agreed)}</span>
+      ) : null}
     </>
   );
 }

@@ -20,7 +20,9 @@ export const StageTable = lazyComponent(() => import('./StageTables.tsx'), 'Stag
 export function Drawer({ session }: { readonly session: Session }): ReactNode {
   const phone = useMedia(PHONE);
   const isOpen = useStore(session.store, showsDetails);
-  const inspects = useStore(session.store, ({ selection, asksOnly, asked }) => Boolean(asked ?? (!asksOnly && selection)));
+  const inspects = useStore(session.store, ({ selection, asksOnly, asked }) =>
+    Boolean(asked ?? (!asksOnly && selection)),
+  );
   if (phone) return isOpen || inspects ? <PhonePanel session={session} /> : null;
   return isOpen ? <DesktopDrawer session={session} /> : null;
 }

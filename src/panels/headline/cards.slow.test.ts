@@ -180,25 +180,6 @@ events: [{ at: 5s, pause: billing-1 }]`);
   expect(panels!.map(({ node }) => node)).not.toContain('billing-1');
 });
 
-test('the cards and arrows of a part in two regions have the figures of their own region', () => {
-  const tape = tapeOf(`regions: { eu: [api-1], us: [users, api-2] }
-parts:
-  users: { is: clients, rate: 50/s, calls: api, timeout: 1s }
-  api: { is: service, count: 2, workers: 1, work: 20ms }
-events: [{ at: 1s, crash: api-1 }]`);
-  const { recent, system } = measureAt(tape, 4000);
-  const { parts, flows } = system.byRegion!;
-  expect(parts.map(({ name, utilisation }) => [name, utilisation > 0])).toEqual([
-    ['api/eu', false],
-    ['api/us', true],
-  ]);
-  expect(recent.failed).toBeGreaterThan(0);
-  expect(Object.fromEntries(flows.map(({ to, failed }) => [to, failed]))).toEqual({
-    'api/eu': recent.failed,
-    'api/us': 0,
-  });
-});
-
 test('failed calls to a Raft store count on the arrow to the store', () => {
   const tape = tapeOf(`parts:
   users: { is: clients, rate: 10/s, calls: api, timeout: 2s }

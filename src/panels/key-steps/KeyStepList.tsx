@@ -71,7 +71,10 @@ export function KeyStepList({ session, isAlone, actedAt, answers, followed, chil
           {steps.map((step, at) => (
             <li
               key={at}
-              className={classes('keystep', { past: at < current + Number(!isMarked), nearest: at === Math.max(0, current) })}
+              className={classes('keystep', {
+                past: at < current + Number(!isMarked),
+                nearest: at === Math.max(0, current),
+              })}
               aria-current={at === current && isMarked ? 'step' : undefined}
             >
               <button type="button" onClick={() => controls?.goTo(at)}>

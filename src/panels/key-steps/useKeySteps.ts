@@ -8,6 +8,7 @@ import { CompareContext, useScenarioBefore } from '../../run/session/compare-con
 import { useActedIn } from '../../run/session/useActedIn.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { useAsyncAtRest } from '../../run/state/useAsync.ts';
+import { useShowsParts } from '../../stage/useIsSheet.ts';
 import { useRunBranch } from '../../run/state/useRunBranch.ts';
 
 const NONE = { steps: [], answerAt: null };
@@ -30,8 +31,10 @@ export function useKeySteps(
   const [a, b] = pair?.runs ?? [session!, session!];
   const placeA = useRunBranch(a);
   const placeB = useRunBranch(b);
-  // The calm first screen asks its question first.
-  const waits = useStore(a.store, ({ calm }) => calm === true) && placeA.branch === 0;
+  // The calm first screen asks its question first, and a system that is being built has nothing to explain yet.
+  const isCalm = useStore(a.store, ({ calm }) => calm === true) && placeA.branch === 0;
+  const isBuilding = useShowsParts(a) && actedAt === null;
+  const waits = isCalm || isBuilding;
   const isNeeded = !waits && followed === null;
   const letter = only && (only === a ? 'A' : 'B');
   const isReopened = useScenarioBefore() !== undefined;

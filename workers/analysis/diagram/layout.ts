@@ -17,7 +17,7 @@ export type SystemGraph = {
   readonly calls: readonly Call[];
 };
 
-/** A part has a card in each of its regions: `api/eu`. An empty region holds a card whose `part` is empty. */
+/** The layers have a card for each region of a part, `api/eu`, and the diagram one for all. An empty region holds a card whose `part` is empty. */
 export type Card = Box & { readonly id: string; readonly part: string; readonly region: string | null };
 
 /** The least distance between two cards, which lets an arrow pass. */
@@ -49,7 +49,15 @@ function measure(name: string): number {
 
 function makeCard(part: string, region: string | null, count: number): Card {
   const text = Math.max(...wrapName(part || region!).map(measure)) + (count > 1 ? 12 + 8 * `${count}`.length : 0);
-  return { id: nameInRegion(part, region), part, region, x: 0, y: 0, width: Math.max(90, snap(40 + text)), height: 40 };
+  return {
+    id: nameInRegion(part, region),
+    part,
+    region,
+    x: 0,
+    y: 0,
+    width: Math.max(100, snap(40 + text)),
+    height: count > 1 ? 60 : 40,
+  };
 }
 
 /** The arrows of the calls. Between two parts that are both in several regions, one arrow is drawn in each region. */
@@ -240,11 +248,37 @@ export function separate(cards: readonly Card[]): Card[] | null {
   return placed;
 }
 
+/** A part that spans regions stands in no frame, so only the regions with parts of their own have one, and empty ones. */
+function withOneCardEach({ parts, regions, calls }: SystemGraph): SystemGraph {
+  const isFramed = (region: string): boolean => {
+    const members = parts.filter((part) => part.regions.includes(region));
+    return members.length === 0 || members.some((part) => part.regions.length === 1);
+  };
+  return {
+    parts: parts.map((part) => (part.regions.length > 1 ? { ...part, regions: [] } : part)),
+    regions: regions.filter(isFramed),
+    calls,
+  };
+}
+
+/** A file may have a position for each region of a part. Its one card takes the first. */
+function withPartsPositions({ parts }: SystemGraph, positions: PartPositions): PartPositions {
+  const taken = parts.flatMap(({ name, regions }) => {
+    const [first] =
+      regions.length > 1
+        ? regions.flatMap((each) => [lookUp(positions, nameInRegion(name, each))]).filter(Boolean)
+        : [];
+    return first ? [[name, first] as const] : [];
+  });
+  return { ...Object.fromEntries(taken), ...positions };
+}
+
 /**
  * Cards with a position stay there. Each of the others stands to a neighbour as it does in the layers.
  * @param downward the calls run from top to bottom, as on a phone
  */
-export function placeCards(graph: SystemGraph, positions: PartPositions = {}, downward = false): Card[] {
+export function placeCards(system: SystemGraph, chosen: PartPositions = {}, downward = false): Card[] {
+  const [graph, positions] = [withOneCardEach(system), withPartsPositions(system, chosen)];
   const { cards } = placeInLayers(graph, downward);
   const layered = downward ? cards : foldEntry(cards);
   const fixed = layered.filter(({ id }) => lookUp(positions, id));

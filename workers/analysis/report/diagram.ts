@@ -84,8 +84,7 @@ function layOutSystem({ scenario, parts, instances }: Expanded): Layout {
   };
   const cards = placeCards(graph, readPartPositions(scenario.source!.document));
   const boxOf = (card: Card): NamedBox => {
-    const nodes = instancesOf(card.part).flatMap(({ id, region }) => (region === card.region ? id : []));
-    return { ...card, name: card.part, nodes };
+    return { ...card, name: card.part, nodes: instancesOf(card.part).map(({ id }) => id) };
   };
   const [routes, frames] = [routeArrows(cards, graph.calls), listFrames(cards)];
   return {

@@ -16,6 +16,8 @@ export type KindOfPart = {
   readonly name: string;
   /** An SVG path in a square of 16 units. */
   readonly icon: string;
+  /** The tint of its cards. */
+  readonly hue?: string;
   readonly settings: Declarations;
   /** The setting for the number of instances, if it is not `count`. */
   readonly countedBy?: string;

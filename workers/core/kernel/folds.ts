@@ -278,9 +278,8 @@ export class Folds {
   system(world: World, period: 'whole' | PeriodStart, report: WorkReport): SystemLoad | null {
     if (!this.#system) return null;
     const { time } = report.headline;
-    const regions = new Map(world.nodes.flatMap(({ spec }) => (spec.region ? [[spec.id, spec.region]] : [])));
     const worldView = new KernelWorldView(world);
-    const query = { time, ...this.#systemTimes, worldView, report, regions };
+    const query = { time, ...this.#systemTimes, worldView, report };
     const value = this.#recorded(world, this.#system);
     if (period === 'whole') return this.#system.read(value, { ...query, period });
     const before = { value: this.#recorded(period.world, this.#system), worldView: new KernelWorldView(period.world) };

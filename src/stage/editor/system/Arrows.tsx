@@ -10,14 +10,15 @@ import { Icon } from '../../../base/ui/icons.tsx';
 import type { Frame } from '../../../run/state/types.ts';
 import { classes } from '../../scene/classes.ts';
 import { arrowsOf, disconnected, partOfEnd, topicOfEnd } from './document.ts';
-import { sumByArrow } from './arrow-flows.ts';
 import type { Editing } from './editing.ts';
 import { cutOrRestore, isCut, listLinks } from './faults.ts';
 import { arrowKey, onKeys } from './gestures.tsx';
 import { isOnPath } from './marks.ts';
 
-/** Width of the busiest arrow's band (px). Other bands are in proportion to their rates. */
-const BAND_MAX = 9;
+/** The width of an arrow without calls, and what the busiest one adds (px). */
+const WIDTH = { idle: 1.3, busiest: 3.2 };
+/** The dots of the busiest arrow stand this far apart, and those of a rare call at most this far (px). */
+const DOT_GAP = { min: 36, max: 240 };
 
 type Props = {
   readonly editing: Editing;
@@ -28,16 +29,16 @@ type Props = {
 };
 
 function useArrows({ editing, form, frame, routes, system }: Props) {
-  const flows = sumByArrow((system?.byRegion ?? system)?.flows ?? [], routes);
+  const flows = system?.flows ?? [];
   const hasRates = system?.hasRates === true;
   const { pointed, selected, selectedArrow, marks } = useStore(editing.store);
   const declared = arrowsOf(form.document, form.kinds).filter(({ kind }) => kind !== 'calls');
-  const highest = Math.max(1, ...[...flows.values()].map(({ rate }) => rate));
+  const highest = Math.max(1, ...flows.map(({ rate }) => rate));
   return routes.map((route) => {
     const { from, to, kind } = route;
     const key = arrowKey(route);
     const links = listLinks(editing.session, form, frame, route);
-    const flow = flows.get(route);
+    const flow = flows.find((each) => each.from === from && partOfEnd(each.to) === to);
     const states = {
       lit: (pointed ? [pointed] : selected).some((part) => part === from || part === to),
       selected: key === selectedArrow,
@@ -55,8 +56,8 @@ function useArrows({ editing, form, frame, routes, system }: Props) {
       links.map(({ spec }) => spec.id),
     );
     const label = mark?.figure ? route.middle : route.label;
-    const band = (BAND_MAX * (flow?.rate ?? 0)) / highest;
-    return { ...route, ...drawRoute(route), label, band, key, links, flow, hasRates, states, topics, mark };
+    const share = hasRates && !mark ? (flow?.rate ?? 0) / highest : 0;
+    return { ...route, ...drawRoute(route), label, share, key, links, flow, hasRates, states, topics, mark };
   });
 }
 
@@ -85,7 +86,10 @@ export function Arrows(props: Props): ReactNode {
 
 function Arrow({ editing, arrow }: ArrowProps): ReactNode {
   const text = useText();
-  const { key, from, to, kind, line, head, label, links, states, mark } = arrow;
+  const { key, from, to, kind, line, head, label, links, states, mark, share } = arrow;
+  const width = WIDTH.idle + WIDTH.busiest * share;
+  const gap = Math.min(DOT_GAP.max, DOT_GAP.min * Math.round(1 / share));
+  const dots = { strokeDasharray: `0 ${gap}`, '--gap': gap };
   const select = (): void => editing.select([], key);
   const toggle = (): void => void cutOrRestore(editing.session, arrow, links);
   const remove = (): void => editing.change((before) => disconnected(before, arrow));
@@ -93,8 +97,12 @@ function Arrow({ editing, arrow }: ArrowProps): ReactNode {
   return (
     <div className={classes(`arrow ${kind}`, states)} data-from={from} data-to={to} data-severity={mark?.severity}>
       <svg>
-        {mark ? null : <path className="flow detail" d={line} strokeWidth={arrow.band} />}
-        <path className="stroke" d={line} />
+        <path
+          className="stroke"
+          d={line}
+          style={{ strokeWidth: `calc(max(var(--width), ${width}px) * var(--text-scale))` }}
+        />
+        {share > 0 && !states.severed ? <path className="flow" d={line} style={dots} /> : null}
         <path className="tip" d={head} />
         <path
           className="target"

@@ -11,12 +11,13 @@ import { currentLanguage, hasText, useText, type Translate } from '../../../base
 import { identifyCondition } from '../../../../workers/core/model/condition.ts';
 import { listFaults } from '../../gestures/commands.ts';
 import { classes } from '../../scene/classes.ts';
+import { Chips } from './Chips.tsx';
 import { kindOf, partsOf } from './document.ts';
 import type { Editing } from './editing.ts';
 import { isMonitor, isReconfigured, listInstances, listNodes } from './faults.ts';
 import { findWaiting } from './marks.ts';
 import { kindName } from './names.ts';
-import { listCards, partsBoard } from './parts-board.ts';
+import { partsBoard } from './parts-board.ts';
 import { PartIcon } from './PartIcon.tsx';
 import { EndpointFigures } from './EndpointFigures.tsx';
 import { listEndpoints } from './steps.ts';
@@ -32,12 +33,6 @@ type Props = {
 };
 
 const loadOf = ({ measures, card }: Props) => measures?.system?.parts.find(({ name }) => name === card.part);
-
-/** The load on the card's own instances, which are those in its region. */
-function ownLoadOf({ measures, card }: Props) {
-  const { parts = [] } = measures?.system?.byRegion ?? measures?.system ?? {};
-  return parts.find(({ name }) => name === card.id);
-}
 
 function summarise({ name, settings }: KindOfPart, given: JsonObject, text: Translate): string | null {
   const present = { ...defaultsOf(settings, given), ...given };
@@ -65,26 +60,11 @@ function countInstances({ editing, form, frame, card }: Props, showsWeakSpots: b
   return ids.filter((id) => !isMonitor(form, id)).length;
 }
 
-/** Whether the limit is this card's part and, if it is one instance, lies in this card's region. */
-function hasBottleneck({ card, frame, measures }: Props): boolean {
-  const { kind, name, instance } = measures?.system?.limit ?? {};
-  const region = frame?.nodes.find(({ spec }) => spec.id === instance)?.spec.region ?? card.region;
-  return kind === 'part' && name === card.part && region === card.region;
-}
-
-/** A part in several regions has a card in each. A condition stands at the one with its first node that is up. */
-function listConditions({ measures, card, frame }: Props, instances: readonly string[]) {
-  const isUp = (id: string) => frame?.nodes.some(({ spec, up }) => spec.id === id && up);
-  return (measures?.conditions ?? []).filter(
-    ({ part, nodes }) => part === card.part && instances.includes(nodes.find(isUp) ?? nodes[0]!),
-  );
-}
-
 /** A part in the diagram: its name, kind and state, and as many details as the zoom has room for. */
 export function PartCard(
   props: Props & { readonly isLit: boolean; readonly bounds: Box; readonly handlers: ComponentProps<'button'> },
 ): ReactNode {
-  const { editing, card, form, frame, isLit, bounds, handlers } = props;
+  const { editing, card, form, frame, measures, isLit, bounds, handlers } = props;
   const { part, x, y, width, height } = card;
   const { marks } = useStore(editing.store);
   const instances = listInstances(form, card);
@@ -95,17 +75,13 @@ export function PartCard(
   // A name of two lines leaves no room for a figure.
   const isFull = wrapName(part).length > 1 && path.length + failed.length === 0;
   const length = countInstances(props, Boolean(marks));
-  const conditions = marks
-    ? []
-    : listConditions(
-        props,
-        nodes.map(({ spec }) => spec.id),
-      );
+  const conditions = marks ? [] : (measures?.conditions ?? []).filter((each) => each.part === part);
+  const limit = measures?.system?.limit;
   const language = currentLanguage();
   const states = {
     hascondition: conditions.length > 0,
-    several: length > 1,
-    bottleneck: !marks && hasBottleneck(props),
+    several: length > 1 && !marks,
+    bottleneck: !marks && limit?.kind === 'part' && limit.name === part,
     crashed: !marks && crashed > 0,
     lit: isLit,
     onpath: path.includes(part) || failed.includes(part),
@@ -121,6 +97,7 @@ export function PartCard(
         type="button"
         data-part={part}
         data-severity={severity}
+        data-hue={marks ? undefined : kindOf(form.document, part, form.kinds)?.hue}
         title={conditions.map(({ text }) => text[language]).join('\n') || undefined}
         className={classes('partcard', states)}
         {...handlers}
@@ -131,6 +108,7 @@ export function PartCard(
           {figure && !isFull ? <strong>{figure}</strong> : state}
         </span>
       </button>
+      {marks ? null : <Chips {...props} />}
       <small>
         {isFull && figure} {note}
       </small>
@@ -158,17 +136,11 @@ function Stopped({ crashed, paused, ...props }: Props & Record<'crashed' | 'paus
 }
 
 /** Restart stands below the card, so that no button moves under the pointer after a crash. */
-function CrashButtons({ editing, card, form, frame }: Props): ReactNode {
+function CrashButtons({ editing, card }: Props): ReactNode {
   const text = useText();
   const isSelected = useStore(editing.store, ({ selected }) => selected.length === 1 && selected[0] === card.part);
   if (!isSelected) return null;
-  // A part has a card in each of its regions.
-  const { part, region } = card;
-  const targetOf = () => (region !== null && listCards(editing, [part]).length > 1 ? { part, region } : { part });
-  const faults = listFaults(
-    { ...partsBoard(editing), nodesOf: () => listNodes(editing.session, form, frame, card), targetOf },
-    [part],
-  );
+  const faults = listFaults(partsBoard(editing), [card.part]);
   return ['crash', 'restart'].map((kind) => (
     <div key={kind} className="faultbuttons" data-kind={kind}>
       {faults
@@ -234,8 +206,7 @@ function PendingCalls({ card, measures, callee }: Props & { readonly callee: str
 function Waiting(props: Props): ReactNode {
   const text = useText();
   const isConsumer = partsOf(props.form.document).get(props.card.part)?.['consumes'];
-  // The consumers of all regions share one backlog.
-  const count = (isConsumer ? loadOf(props) : ownLoadOf(props))?.waiting;
+  const count = loadOf(props)?.waiting;
   return count ? <span>{text(isConsumer ? 'system.backlog' : 'system.waiting', { count })}</span> : null;
 }
 
@@ -259,8 +230,7 @@ export function PartDetails(props: Props): ReactNode {
   const isRunning = listNodes(editing.session, form, frame, card).some(
     ({ up, paused, spec }) => up && !paused && !isMonitor(form, spec.id),
   );
-  const own = ownLoadOf(props);
-  const percent = own && isRunning && measures?.system?.hasRates ? Math.round(100 * own.utilisation) : null;
+  const percent = load && isRunning && measures?.system?.hasRates ? Math.round(100 * load.utilisation) : null;
   return (
     <>
       {load && (load.instances > 0 || load.waiting > 0) ? (

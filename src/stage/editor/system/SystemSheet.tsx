@@ -15,12 +15,14 @@ import type { Session } from '../../../run/state/types.ts';
 import { useFrame } from '../../../run/state/useFrame.ts';
 import { classes } from '../../scene/classes.ts';
 import { Arrows } from './Arrows.tsx';
+import { regionsOf } from './document.ts';
 import { editingOf, type Editing } from './editing.ts';
 import { handlePart, handleSheet, useGestures, type Sheet } from './gestures.tsx';
 import { makeRoom } from './marks.ts';
 import { Palette } from './Palette.tsx';
 import { PartCard, PartDetails } from './PartCard.tsx';
 import { PartIcon } from './PartIcon.tsx';
+import { Requests } from './Requests.tsx';
 import { graphOf, shiftCards } from './positions.ts';
 import { useCamera, ZOOM_STEP } from './useCamera.tsx';
 import './diagram.css';
@@ -87,6 +89,8 @@ function Drawing({ editing, form }: Props): ReactNode {
   const sole = cards.find(({ part }) => selected.length === 1 && part === selected[0]);
   const states = {
     detailed: camera.k >= DETAILED,
+    // At the speed of a playing run a message lasts less than a frame, so dots show the measured rates instead.
+    flowing: useStore(editing.session.store, ({ playing, isPassing }) => playing && !isPassing),
     pointing: lit.length > 0,
     failure: involved.length > 0,
   };
@@ -122,9 +126,11 @@ function Drawing({ editing, form }: Props): ReactNode {
                 />
               ))}
             <Arrows {...shown} routes={routes} system={shown.measures?.system} />
+            {states.flowing ? null : <Requests session={editing.session} routes={routes} />}
           </div>
           <footer>
             <ZoomButtons {...sheet} />
+            <SharedRegions sheet={sheet} form={form} />
             {sole ? (
               <p className="only-desk">
                 <b>{sole.part}</b> <PartDetails {...shown} card={sole} />
@@ -159,6 +165,22 @@ function ZoomButtons({ editing, camera }: Sheet): ReactNode {
       <button type="button" className="viewbutton" onClick={tidy}>
         {text('system.tidy')}
       </button>
+    </div>
+  );
+}
+
+/** The regions without a frame, whose parts all span others too. Their names select them. */
+function SharedRegions({ sheet, form }: Pick<Props, 'form'> & { readonly sheet: Sheet }): ReactNode {
+  const text = useText();
+  const shared = regionsOf(form.document).filter((name) => sheet.cards.every(({ region }) => region !== name));
+  return shared.length === 0 ? null : (
+    <div className="sharedregions">
+      {text('system.regions')}
+      {shared.map((name) => (
+        <button key={name} type="button" aria-label={text('system.region', { name })} {...handlePart(sheet, name)}>
+          {name}
+        </button>
+      ))}
     </div>
   );
 }

@@ -19,9 +19,7 @@ export function withJoined(session: Session, form: ShortForm, frame: Frame | nul
 
 /** The ids of a card's instances, without the part's control plane. */
 export function listInstances({ instances }: ShortForm, card: Card): string[] {
-  return instances
-    .filter(({ part, region, isControlPlane }) => part === card.part && region === card.region && !isControlPlane)
-    .map(({ id }) => id);
+  return instances.filter(({ part, isControlPlane }) => part === card.part && !isControlPlane).map(({ id }) => id);
 }
 
 /** Whether an event has given these nodes other settings than the design has. */

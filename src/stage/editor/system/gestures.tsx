@@ -8,7 +8,7 @@ import {
   type ReactNode,
   type RefObject,
 } from 'react';
-import { enclose, GRID, isNear, snap, type Box, type Point } from '../../../../workers/analysis/diagram/boxes.ts';
+import { GRID, isNear, snap, type Box, type Point } from '../../../../workers/analysis/diagram/boxes.ts';
 import { listFrames, type Card } from '../../../../workers/analysis/diagram/layout.ts';
 import { preferences } from '../../../base/preferences/preferences.ts';
 import type { Route } from '../../../../workers/analysis/diagram/routes.ts';
@@ -59,28 +59,26 @@ function findAt(cards: readonly Card[], point: Point) {
   return { part: cards.find(isHit)?.part || undefined, region: listFrames(cards).find(isHit)?.region };
 }
 
-/** A card that is dropped on another is connected to it, and one that is dropped in another region goes into it. */
+/** A card that is dropped on another is connected to it, and one that is dropped in another region goes into it, unless it spans several. */
 function dropCard({ editing, cards }: Sheet, card: Card, at: Point, by: Point): void {
   const { document, kinds } = editing.store.getState().form!;
   const { part, region } = findAt(cards, at);
+  const own = regionsOfPart(document, card.part);
   if (part && arrowBetween(document, card.part, part, kinds)) {
     editing.change((before) => connected(before, card.part, part, kinds));
-  } else if (region && region !== card.region) {
-    const others = regionsOfPart(document, card.part).filter((each) => each !== card.region && each !== region);
-    editing.change((before, form) => inRegions(before, card.part, [...others, region], form));
+  } else if (region && (card.region === null ? own.length < 2 : region !== card.region)) {
+    editing.change((before, form) => inRegions(before, card.part, [region], form));
   } else moveParts(editing, [card.id], by);
 }
 
-/** A part that is in several regions has a card in each, and each moves alone. */
-function listMoved(editing: Editing, name: string, card: Card | undefined): string[] {
-  const group = groupOf(partsBoard(editing), name);
-  return (card && group.length === 1 ? [card] : listCards(editing, group)).map(({ id }) => id);
+function listMoved(editing: Editing, name: string): string[] {
+  return listCards(editing, groupOf(partsBoard(editing), name)).map(({ id }) => id);
 }
 
 function dragPart(sheet: Sheet, name: string, from: Point, press: PointerEvent): Gesture {
   const [{ editing, camera, cards }, board] = [sheet, partsBoard(sheet.editing)];
-  const card = cards.find((each) => each.part === name && isNear(each, enclose([unproject(camera, from)]), GRID));
-  const ids = listMoved(editing, name, card);
+  const card = cards.find((each) => each.part === name);
+  const ids = listMoved(editing, name);
   const offsetTo = ({ x, y }: Point) => ({ x: snap((x - from.x) / camera.k), y: snap((y - from.y) / camera.k) });
   const cancel = (): void => editing.store.setState({ drag: null });
   return {
@@ -182,7 +180,7 @@ export function handlePart(
 ): ComponentProps<'button'> & { 'data-item': string } {
   const nudge = (x: number, y: number) => () => {
     camera.hold();
-    moveParts(editing, listMoved(editing, name, card), { x: x * KEY_STEP, y: y * KEY_STEP });
+    moveParts(editing, listMoved(editing, name), { x: x * KEY_STEP, y: y * KEY_STEP });
   };
   return {
     'data-item': name,

@@ -1,9 +1,11 @@
 /** The context menus of a system's diagram. */
 import type { Call } from '../../../../workers/analysis/diagram/layout.ts';
+import type { NodeGroup } from '../../../../workers/core/model/intervention.ts';
 import { translate } from '../../../base/i18n/text.ts';
 import type { MenuItem, MenuProps } from '../../../base/ui/MenuList.tsx';
 import { copyOf, removalOf } from '../../../run/actions/actions.ts';
 import { withInstance } from '../../../../workers/service/contract.ts';
+import type { NodeAt } from '../../../run/state/types.ts';
 import { groupOf, isOnStandby } from '../../gestures/board.ts';
 import { listBackgroundCommands, listEdits, listFaults } from '../../gestures/commands.ts';
 import { arrowsOf, disconnected, partOfEnd, partsOf } from './document.ts';
@@ -65,6 +67,28 @@ export function partMenu(editing: Editing, part: string, rename: () => void): Co
   if (group.length > 1) return { title: translate('selection.count', { count: group.length }), items };
   const name = translate('stage.menu.rename');
   return { title: part, items: [...items, { id: 'rename', name, icon: 'pen', shortcut: 'F2', onSelect: rename }] };
+}
+
+/** The faults of one instance, and of all that its part has in its region. */
+export function instanceMenu(editing: Editing, part: string, { spec: { id, region } }: NodeAt): Content {
+  const board = partsBoard(editing);
+  const all = board.nodesOf([part]);
+  const faultsOf = (nodes: readonly NodeAt[], target: NodeGroup) =>
+    listFaults({ ...board, nodesOf: () => nodes, targetOf: () => target }, [id]).map((item) => ({
+      ...item,
+      shortcut: '',
+    }));
+  const own = faultsOf(
+    all.filter(({ spec }) => spec.id === id),
+    { node: id },
+  );
+  const near = all.filter(({ spec }) => spec.region === region);
+  if (!region || near.length < 2 || near.length === all.length) return { title: id, items: own };
+  const heading = translate('system.in-region', { part, region });
+  const ofRegion = faultsOf(near, { part, region })
+    .filter((item) => item.id !== 'crash')
+    .map((item, at) => ({ ...item, id: `${item.id} in region`, ...(at === 0 && { heading, separated: true }) }));
+  return { title: id, items: [...own, ...ofRegion] };
 }
 
 export function arrowMenu(editing: Editing, call: Call): Content {

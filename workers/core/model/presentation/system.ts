@@ -81,14 +81,6 @@ export type SystemLoad = {
   /** False while the period is too short for rates, utilisations and a limit. */
   readonly hasRates: boolean;
   readonly flows: readonly (PartFlow & PendingCalls)[];
-  /**
-   * In a system with regions: the same for each part in each of its regions, under names such as `api/eu`.
-   * A call that has no instance, as at a breaker, goes to the part's plain name.
-   */
-  readonly byRegion: {
-    readonly parts: readonly Pick<PartLoad, 'name' | 'utilisation' | 'waiting'>[];
-    readonly flows: readonly PartFlow[];
-  } | null;
   /** The sentence on the limit. */
   readonly warning: (TextRef & { readonly args: { readonly [slot: string]: string | number } }) | null;
 };
@@ -105,8 +97,6 @@ export type SystemQuery = SystemTimes & {
   readonly time: Nanoseconds;
   readonly worldView: WorldView;
   readonly report: WorkReport;
-  /** The region of each node that has one. */
-  readonly regions: ReadonlyMap<string, string>;
 };
 
 /** A reducer over a run's events that measures a system's load. It also gets read access to the simulation state. */

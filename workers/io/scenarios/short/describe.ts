@@ -16,10 +16,11 @@ export { keepsText, loadShort, restoreCut } from './yaml.ts';
 const kinds: readonly KindOfPart[] = JSON.parse(
   JSON.stringify(
     kindNames.map((name) => {
-      const { icon, settings, countedBy, arrows, hasSteps } = partKinds[name];
+      const { icon, hue, settings, countedBy, arrows, hasSteps } = partKinds[name];
       return {
         name,
         icon,
+        hue,
         settings,
         countedBy,
         arrows,

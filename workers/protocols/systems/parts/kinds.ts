@@ -32,6 +32,8 @@ export type KindName = (typeof kindNames)[number];
 export type PartKind = {
   /** An SVG path in a square of 16 units. */
   readonly icon: string;
+  /** The tint of its cards. */
+  readonly hue?: 'blue' | 'teal' | 'violet' | 'orange';
   /** The most used first. */
   readonly settings: Settings;
   /** The setting for the number of instances, if it is not `count`. */
@@ -170,6 +172,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
   },
   balancer: {
     icon: 'M2 8h12M6 8c2.5 0 2-4.5 4.5-4.5H14M6 8c2.5 0 2 4.5 4.5 4.5H14',
+    hue: 'teal',
     settings: {
       count: count(1, 12),
       ...pickSettings(service, ['policy', 'weights']),
@@ -211,6 +214,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
   },
   service: {
     icon: 'M2.5 3h11v4h-11zM2.5 9h11v4h-11zM5 5h.01M5 11h.01',
+    hue: 'blue',
     settings: {
       count: count(1),
       ...working,
@@ -231,6 +235,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
   },
   cache: {
     icon: 'M4.5 4.5h7v7h-7zM6.5 2v2.5M9.5 2v2.5M6.5 11.5V14M9.5 11.5V14M2 6.5h2.5M2 9.5h2.5M11.5 6.5H14M11.5 9.5H14',
+    hue: 'violet',
     settings: {
       count: count(1),
       ...pickSettings(cacheSettings, ['size', 'ttl']),
@@ -248,6 +253,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
   },
   database: {
     icon: 'M3 4c0-2.6 10-2.6 10 0S3 6.6 3 4v8c0 2.6 10 2.6 10 0V4M3 8c0 2.6 10 2.6 10 0',
+    hue: 'violet',
     settings: {
       /** The primary and its replicas. */
       count: count(1, 9),
@@ -269,6 +275,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
   },
   kafka: {
     icon: 'M2.5 4h2M7 4h2M11.5 4h2M2.5 8h2M7 8h2M2.5 12h2M7 12h2M11.5 12h2',
+    hue: 'orange',
     countedBy: 'brokers',
     settings: {
       brokers: count(3, 9),
@@ -293,6 +300,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
   },
   rabbitmq: {
     icon: 'M2 5h12v6H2M6.5 7v2M9 7v2M11.5 7v2',
+    hue: 'orange',
     countedBy: 'brokers',
     settings: {
       brokers: count(1, 7),
@@ -306,6 +314,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
   },
   mqtt: {
     icon: 'M3 13h.01M3 9a4 4 0 0 1 4 4M3 6a7 7 0 0 1 7 7M3 3a10 10 0 0 1 10 10',
+    hue: 'orange',
     settings: {
       messageBytes: mqttSettings.messageBytes,
       ...ofBroker(mqttSettings, ['subscriptionQos', 'disconnectAfter']),
@@ -314,6 +323,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
   },
   raft: {
     icon: 'M6.3 3.4a1.7 1.7 0 1 1 3.4 0 1.7 1.7 0 0 1-3.4 0M2 12.3a1.7 1.7 0 1 1 3.4 0 1.7 1.7 0 0 1-3.4 0M10.6 12.3a1.7 1.7 0 1 1 3.4 0 1.7 1.7 0 0 1-3.4 0M7.2 5 4.5 10.8M8.8 5l2.7 5.8M5.4 12.3h5.2',
+    hue: 'violet',
     settings: {
       count: count(3, 15),
       ...pickSettings(raftSettings, [

@@ -6,7 +6,7 @@ import type { PartFlow, PartLoad, SystemLoad, SystemQuery } from '../../../../co
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { numberMapValues } from '../../../../core/util/number-map.ts';
-import { joinNames, nameInRegion } from '../../../../core/util/names.ts';
+import { joinNames } from '../../../../core/util/names.ts';
 import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
 import type { Config, InstanceState, State } from '../state.ts';
@@ -75,9 +75,9 @@ function countPending(worldView: WorldView): ReadonlyMap<string, number> {
   return counts;
 }
 
-/** The calls of a period, by the names that `nameOf` gives to caller and callee. */
-function countCalls({ first, last }: Span, nameOf: (node: NodeId) => string): readonly PartFlow[] {
-  const endsOf = ({ from, to }: CallCounts) => [nameOf(from), nameOf(to)] as const;
+/** The calls of a period, by the parts of caller and callee. */
+function countCalls({ first, last, query: { worldView } }: Period): readonly PartFlow[] {
+  const endsOf = ({ from, to }: CallCounts) => [partName(worldView, from), partName(worldView, to)] as const;
   const seconds = Math.max(1, last.time - first.time) / SECOND;
   const before = ({ from, to }: CallCounts) => tableGet(first.calls, joinNames([from, to]));
   return [...grouped(tableValues(last.calls), (call) => joinNames(endsOf(call))).values()].map((calls) => {
@@ -91,8 +91,7 @@ function countCalls({ first, last }: Span, nameOf: (node: NodeId) => string): re
 export function measureFlows(period: Period): SystemLoad['flows'] {
   const { worldView } = period.query;
   const pending = countPending(worldView);
-  const flows = countCalls(period, (node) => partName(worldView, node));
-  return flows.map((flow) => ({ ...flow, pending: pending.get(joinNames([flow.from, flow.to])) ?? 0 }));
+  return countCalls(period).map((flow) => ({ ...flow, pending: pending.get(joinNames([flow.from, flow.to])) ?? 0 }));
 }
 
 type GroupQuery = Pick<SystemQuery, 'report' | 'worldView'>;
@@ -160,17 +159,4 @@ export function measurePart(part: Part, period: Period): PartLoad {
     done: countInPeriod(period, counted, 'done'),
     failed: countInPeriod(period, counted, 'failed'),
   };
-}
-
-export function measureRegions(parts: readonly Part[], period: Period): SystemLoad['byRegion'] {
-  const { worldView, regions } = period.query;
-  if (regions.size === 0) return null;
-  const nameOf = (node: NodeId): string => nameInRegion(partName(worldView, node), regions.get(node) ?? null);
-  const loads = parts.flatMap((part) =>
-    [...grouped(part.nodes, nameOf)].map(([name, nodes]) => {
-      const { utilisation, waiting } = measurePart({ ...part, nodes }, period);
-      return { name, utilisation, waiting };
-    }),
-  );
-  return { parts: loads, flows: countCalls(period, nameOf) };
 }

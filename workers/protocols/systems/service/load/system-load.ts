@@ -12,7 +12,7 @@ import {
 } from './counters.ts';
 import { findLimit, saturationOfPart, saturationsOfLink } from './limit.ts';
 import { Locator } from './locate.ts';
-import { hasWorkers, listParts, measureFlows, measurePart, measureRegions } from './parts.ts';
+import { hasWorkers, listParts, measureFlows, measurePart } from './parts.ts';
 import { listPlaces } from './places.ts';
 
 const RATE_UNITS_MIN = 10;
@@ -61,7 +61,6 @@ export const systemLoad: SystemFold<Counters> = {
       saturations,
       hasRates,
       flows: measureFlows(snapshots),
-      byRegion: measureRegions(parts.filter(hasWorkers), snapshots),
       warning: limit && describeLimit(limit, query.period),
     };
   },
