@@ -8,8 +8,8 @@ import { expect, test, withoutMotion } from './support/test.ts';
 test.use(withoutMotion);
 
 const words = {
-  en: { network: 'Network', drawer: 'Timeline' },
-  zh: { network: '网络', drawer: '时间线' },
+  en: { network: 'Network', drawer: 'Details' },
+  zh: { network: '网络', drawer: '详细信息' },
 } as const;
 
 async function speakChinese(page: Page): Promise<void> {

@@ -1,10 +1,11 @@
 // The page sets a task, and sees when it is done.
-import { button, caption, goTo, node, openScenario, settle } from './support/person.ts';
+import { button, caption, goTo, node, openScenario, settle, showDetails } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test('one crash blocks two-phase commit, and the page says why nobody can be made to disagree', async ({ page }) => {
   await openScenario(page, 'commit-two-phase', '52ms');
-  await button(page, 'Break it').click();
+  await showDetails(page);
+await button(page, 'Break it').click();
   await settle(page);
   const tasks = page.getByRole('list', { name: 'Break it' });
   await expect(tasks.getByRole('status')).toHaveText(['Not yet.', 'Not yet.']);

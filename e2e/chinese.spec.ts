@@ -48,7 +48,7 @@ test('a scenario speaks Chinese: every region, the caption at every step, the in
   await expect(inspector).toContainText(/[\u4e00-\u9fff]/);
   expect(await inspector.innerText()).not.toMatch(ENGLISH);
 
-  await button(page, '时间线').click();
+  await button(page, '详细信息').click();
   for (const name of ['时空图', '分叉', '数据包', '检查', '指标', '事件']) {
     const named = { name: new RegExp(`^${name}`) };
     await page

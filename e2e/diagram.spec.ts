@@ -322,13 +322,17 @@ until: 5s`,
     await expect(page.locator('[data-part="billing"]')).toContainText(/1 crashed\s*backlog \d+/);
   });
 
-  await test.step('only the region of a crashed instance is marked as the cause, and only its arrow fails', async () => {
+  await test.step('a part in two regions has one card, whose chips tell which instance is down', async () => {
     const regions = 'regions: { eu: [api-1], us: [users, api-2, db, ads] }';
     await open(page, `${design}${regions}\nevents: [{ at: 1s, crash: api-1 }]`);
     await goTo(page, '4 s');
-    await expect(button(page, /^api\b.*\bcause\b/)).toHaveText(/1 crashed/, WORK);
-    await expect(page.locator('.arrow[data-to=api]')).toHaveCount(2);
-    await expect(page.locator('.arrow[data-to=api]', { hasText: 'failed' })).toHaveCount(1);
+    await expect(page.locator('[data-part=api]')).toHaveText(/1 crashed/, WORK);
+    await expect(page.locator('.instance')).toHaveText(['eu', 'us']);
+    await expect(page.locator('.arrow[data-to=api]')).toHaveText(/failed/);
+    await button(page, 'Instance api-1, Region eu, down').click();
+    await page.getByRole('menuitem', { name: /^Restart/ }).click();
+    await settle(page);
+    await expect(button(page, 'Instance api-1, Region eu')).toBeVisible();
   });
 });
 

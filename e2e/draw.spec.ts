@@ -244,7 +244,7 @@ test('the palette opens a sheet, a node that is dropped on another is linked to 
   page,
 }) => {
   await openScenario(page, 'routing-textbook');
-  await page.getByRole('button', { name: /^Search or run/ }).click();
+  await page.keyboard.press('ControlOrMeta+k');
   await page.keyboard.type('draw your own\n');
   await expect(page).toHaveURL(/#\/sheet-/);
   await expect(page.locator('.emptynote')).toBeVisible(WORK);

@@ -56,28 +56,27 @@ test('a cut and a reload leave the screen calm', async ({ page }) => {
   await expect(link(page, 'CHIN–NYCM')).toHaveAttribute('data-route', 'earlier');
   await reload(page);
   await expect(button(page, 'Undo: Cut Denver–Kansas City')).toBeVisible();
-  await expect(button(page, 'Fork here')).toBeHidden();
+  await expect(button(page, 'Cut any link')).toBeVisible();
 });
 
 for (const [action, control] of [
   ['a step', (page: Page) => button(page, 'Step forward')],
   ['a selection', (page: Page) => node(page, 'DNVR')],
-  ['the drawer', (page: Page) => button(page, 'Metrics and timeline')],
+  ['the drawer', (page: Page) => button(page, 'Details')],
 ] as const) {
-  test(`${action} brings the details, which stay`, async ({ page }) => {
+  test(`${action} brings the tools, which stay`, async ({ page }) => {
     await visit(page, '?paused');
-    await expect(button(page, 'Fork here')).toBeHidden();
+    await expect(button(page, 'Ping')).toBeHidden();
     await control(page).click();
-    await expect(button(page, 'Fork here')).toBeVisible();
+    await expect(button(page, 'Ping')).toBeVisible();
     await reload(page);
-    await expect(button(page, 'Fork here')).toBeVisible();
+    await expect(button(page, 'Ping')).toBeVisible();
   });
 }
 
-test('the bar of a laptop has the search, and the ways to make something', async ({ page }) => {
+test('the bar of a laptop has the ways to make something', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openScenario(page, 'raft-wrong-side');
-  await expect(button(page, /^Search or run/)).toBeInViewport({ ratio: 1 });
   await button(page, 'Make your own').click();
   await page.getByRole('menuitem', { name: 'Build a system' }).click();
   await expect(page).toHaveURL(/my-system/);

@@ -1,6 +1,6 @@
 // A step is the next event of the layers that are shown, and at first only the subject's layer is shown.
 import type { Page } from 'playwright/test';
-import { button, openScenario, reload, settle, stepUntil } from './support/person.ts';
+import { button, openScenario, reload, settle, stepUntil, showDetails } from './support/person.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -28,7 +28,8 @@ test('steps through Kafka follow a key from its hash to its consumer, and with a
     await step(page);
     await expect(caption).toContainText(said);
   }
-  await expect(button(page, 'Go to')).toContainText(/Kafka.? step \d+/);
+  await showDetails(page);
+await expect(button(page, 'Go to')).toContainText(/Kafka.? step \d+/);
   await expect(button(page, 'Break it')).toHaveCount(0);
 
   const stepBy = page.getByRole('group', { name: 'Step by' });
@@ -53,7 +54,8 @@ test('a legend names what has no label on the stage, and the rest when it is ask
   await stepUntil(page, /sent its periodic heartbeat/, () => button(page, 'Step forward').click());
   await expect(entries.filter({ hasText: 'Heartbeat' })).toBeHidden();
   await expect(entries.filter({ hasText: 'Vote request' })).toBeHidden();
-  await legend.getByRole('button', { name: 'all symbols' }).click();
+  await showDetails(page);
+await legend.getByRole('button', { name: 'all symbols' }).click();
   await expect(entries.filter({ hasText: 'Vote request' })).toBeVisible();
 });
 
@@ -70,7 +72,7 @@ test('the legend lists only what is drawn: no message inside a segment, and none
 }) => {
   await openScenario(page, 'message-eavesdropper');
   // Above an open drawer, the network has the stage and its legend.
-  await button(page, /^(Timeline|Metrics|Packets)$/).click();
+  await showDetails(page);
   const legend = page.getByRole('note', { name: 'Legend' });
   await expect(legend).toContainText('ClientHello');
   await page.locator('button.suggestion').click();

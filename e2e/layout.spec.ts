@@ -13,8 +13,7 @@ import {
   settle,
   standsAt,
   visit,
-  type WindowPoint,
-} from './support/person.ts';
+  type WindowPoint, showDetails } from './support/person.ts';
 import { openShortened } from './support/shortened.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
@@ -79,9 +78,7 @@ for (const size of sizes) {
     await page.keyboard.press('x');
     await settle(page);
     expect(await overflowing(page)).toEqual([]);
-    const opener = page.locator('.opener');
-    if (await opener.isVisible()) await opener.click();
-    await settle(page);
+    await showDetails(page);
     expect(await overflowing(page)).toEqual([]);
   });
 }
@@ -155,7 +152,8 @@ test.describe('with a finger', () => {
 
 test('the buttons of the caption keep their places while one steps and reads the instructions', async ({ page }) => {
   await openScenario(page, 'raft-election', '20');
-  const [about, why] = [button(page, 'What to watch'), button(page, 'Why?')];
+  await showDetails(page);
+const [about, why] = [button(page, 'What to watch'), button(page, 'Why?')];
   await expect(why).toBeVisible();
   const places = [await about.boundingBox(), await why.boundingBox()];
   const next = page.locator('.nextb');

@@ -38,7 +38,7 @@ test.describe('without a network', () => {
     await openScenario(page, 'routing-abilene', '10.3 s');
     await cutByScissors(page, 'DNVR–KSCY', 0.4);
     await expect(caption(page)).toContainText('You cut Denver–Kansas City');
-    await button(page, 'Timeline').click();
+    await button(page, 'Details').click();
     await expect(page.getByRole('tab', { name: 'Events' })).toBeVisible();
 
     await visit(page, '#/');
@@ -63,7 +63,7 @@ test('a new version is offered; until the page is loaded again, it goes on with 
     await untilNewerKept(page);
     const offer = button(page, 'Reload for the new version');
     await expect(offer).toBeVisible();
-    await button(page, 'Timeline').click();
+    await button(page, 'Details').click();
     await expect(page.getByRole('tab', { name: 'Events' })).toBeVisible();
     await offer.click();
     await expect(page.locator('script[src*="another-index"]')).toBeAttached(WORK);

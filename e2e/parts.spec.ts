@@ -27,7 +27,7 @@ test('a part that cannot be had says so in its own place and is had at the next 
   const missing = page.getByRole('alert').filter({ hasText: 'A part of the page could not be loaded' });
 
   await page.route(/DrawerPanels/, (route) => route.abort());
-  await button(page, 'Timeline').click();
+  await button(page, 'Details').click();
   await expect(page.locator('.main').filter({ has: missing })).toBeVisible();
   await button(page, 'Step forward').click();
   await standsAt(page, event + 1);

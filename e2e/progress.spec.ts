@@ -57,7 +57,7 @@ function notice(page: Page): Locator {
 
 /** `drawer` would wait for the end of the run. */
 async function branches(page: Page): Promise<Locator> {
-  await button(page, 'Timeline').click();
+  await button(page, 'Details').click();
   await drawerView(page, 'Branches').click();
   return page.getByRole('region', { name: 'Branches', exact: true });
 }

@@ -1,6 +1,6 @@
 // The algorithm beside the stage: the line that just ran, with its values.
 import { isAccessible } from './support/accessible.ts';
-import { button, drawerView, node, openScenario, reload, settle } from './support/person.ts';
+import { button, drawerView, node, openScenario, reload, settle, showDetails } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test('the pseudocode opens at the first step and follows the steps, yields to a selection, and stays closed until it is asked for', async ({
@@ -23,7 +23,8 @@ test('the pseudocode opens at the first step and follows the steps, yields to a 
   await button(page, 'Show all of the pseudocode').click();
   await button(page, 'Hide the pseudocode').click();
   await reload(page);
-  await expect(button(page, 'Pseudocode')).toHaveAttribute('aria-expanded', 'false');
+  await showDetails(page);
+await expect(button(page, 'Pseudocode')).toHaveAttribute('aria-expanded', 'false');
   await expect(panel).toBeHidden();
   await page.keyboard.press('a');
   await expect(line).toBeVisible();

@@ -135,8 +135,8 @@ test('seven Raft servers are spread over three regions by mouse, in one branch',
     await inRegion.click();
     await expect(inRegion).toBeChecked();
   }
-  await expect(part(page, 'raft')).toContainText(['×3', '×2', '×2']);
-  await expect(sheet(page).getByText('80 ms round trip')).toHaveCount(2);
+  await expect(part(page, 'raft')).toContainText('×7');
+  await expect(sheet(page).getByRole('button', { name: /^Region / })).toHaveCount(3);
   await readAt(page, '3 s');
   await button(page, 'Nodes').click();
   await expect(page.getByRole('button', { name: /^raft-\d.*, leader/ })).toBeVisible();

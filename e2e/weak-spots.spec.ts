@@ -180,10 +180,10 @@ test('with a row open, a saved scenario, a new server and a crash belong to the 
   await openDesign(page, lightDesign);
   await button(page, 'Find weak spots').click();
   await showFailure();
-  await button(page, 'Fork here').click();
+  await page.keyboard.press('f');
   await page.getByRole('menu').getByText('Original run').click();
   await expect(strip).not.toContainText('While', WORK);
-  await button(page, 'Fork here').click();
+  await page.keyboard.press('f');
   await expect(page.getByRole('menu').locator('[aria-checked]')).toHaveText([/Original run/]);
   await page.keyboard.press('Escape');
   await showFailure();

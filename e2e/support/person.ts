@@ -194,9 +194,17 @@ export async function drag(page: Page, from: WindowPoint, ...way: readonly Windo
   await page.mouse.up();
 }
 
+/** Opens the drawer, and with it the controls that the page otherwise leaves out. */
+export async function showDetails(page: Page): Promise<void> {
+  const details = button(page, /^(Details|详细信息)$/);
+  if ((await details.getAttribute('aria-expanded')) === 'false') await details.click();
+  await settle(page);
+}
+
 /** Takes a tool of the stage by its button. */
 export async function takeTool(page: Page, name: 'Select and move' | 'Cut' | 'Add node'): Promise<void> {
   const tool = page.getByRole('toolbar', { name: 'Stage tools' }).getByRole('button', { name, exact: true });
+  if (name !== 'Cut' && !(await tool.isVisible())) await showDetails(page);
   await tool.click();
   await expect(tool).toHaveAttribute('aria-pressed', 'true');
 }
@@ -207,7 +215,7 @@ export async function cutByScissors(page: Page, ends: string, fraction: number):
   await clickAt(page, await placeOnLink(link(page, ends), fraction));
   await settle(page);
   await expect(link(page, ends)).toHaveAccessibleName(/, cut/);
-  await takeTool(page, 'Select and move');
+  await page.getByRole('toolbar', { name: 'Stage tools' }).getByRole('button', { name: 'Cut', exact: true }).click();
 }
 
 /** The button of a page in a tab that has several. */
@@ -244,8 +252,7 @@ export async function drawer(page: Page, name: DrawerPage): Promise<Locator> {
   const [tabName, view] = drawerPlaces[name] ?? [name];
   const tab = page.getByRole('tab', { name: new RegExp(`^${tabName}`) });
   await settle(page);
-  const opener = button(page, /^(Timeline|Metrics)$/);
-  if (!(await tab.isVisible())) await opener.click();
+  if (!(await tab.isVisible())) await showDetails(page);
   await tab.click();
   if (view) await drawerView(page, view).click();
   const region = page.getByRole('region', { name: name.replace('–', '-'), exact: true });

@@ -119,6 +119,17 @@ test('a new part goes behind its caller, and the others stay, however far apart'
     ['a b', 'b constructor'].map((pair) => pair.split(' ')),
   );
   const cards = placeCards(graph, { a: [1e8, 1e8], b: [0, 300] });
-  expect(cards.map(({ x, y }) => `${x} ${y}`)).toEqual(['100000000 100000000', '0 300', '130 300']);
+  expect(cards.map(({ x, y }) => `${x} ${y}`)).toEqual(['100000000 100000000', '0 300', '140 300']);
   expect(routeArrows(cards, graph.calls)).toHaveLength(2);
+});
+
+test('a part in two regions has one card, at the position that a file gives its first region', () => {
+  const parts = [
+    { name: 'api', count: 4, regions: ['a', 'b'] },
+    { name: 'pay', count: 1, regions: ['outside'] },
+  ];
+  const graph = { parts, regions: ['a', 'b', 'outside'], calls: [{ from: 'api', to: 'pay', kind: 'calls' }] };
+  const cards = placeCards(graph, { 'api/a': [500, 200], 'api/b': [500, 600] });
+  expect(cards).toMatchObject([{ part: 'api', x: 500, y: 200 }, { part: 'pay' }]);
+  expect(listFrames(cards).map(({ region }) => region)).toEqual(['outside']);
 });

@@ -5,7 +5,7 @@ import type { Parameter, ProcessSpec, Scenario } from '../../core/model/scenario
 import { defaultsOf } from '../../core/model/setting.ts';
 import type { LinkDirection, LinkSpec, NodeId, Topology } from '../../core/model/topology.ts';
 import { endOfLoad } from '../../core/model/trace.ts';
-import { horizonAfter } from './short/expand.ts';
+import { horizonAfter } from './horizon.ts';
 import { checkConfiguration, checkSimulated } from './configuration.ts';
 import { exchanged } from './exchange.ts';
 import { generalParameters, loadParameter, showing, withLoad } from './general-settings.ts';

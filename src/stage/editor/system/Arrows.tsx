@@ -19,6 +19,8 @@ import { isOnPath } from './marks.ts';
 const WIDTH = { idle: 1.3, busiest: 3.2 };
 /** The dots of the busiest arrow stand this far apart, and those of a rare call at most this far (px). */
 const DOT_GAP = { min: 36, max: 240 };
+/** Where more arrows fail, their counts would cover the cards. They show under the pointer. */
+const COUNTS_MAX = 3;
 
 type Props = {
   readonly editing: Editing;
@@ -34,6 +36,7 @@ function useArrows({ editing, form, frame, routes, system }: Props) {
   const { pointed, selected, selectedArrow, marks } = useStore(editing.store);
   const declared = arrowsOf(form.document, form.kinds).filter(({ kind }) => kind !== 'calls');
   const highest = Math.max(1, ...flows.map(({ rate }) => rate));
+  const isCrowded = flows.filter(({ failed }) => failed > 0).length > COUNTS_MAX;
   return routes.map((route) => {
     const { from, to, kind } = route;
     const key = arrowKey(route);
@@ -43,6 +46,7 @@ function useArrows({ editing, form, frame, routes, system }: Props) {
       lit: (pointed ? [pointed] : selected).some((part) => part === from || part === to),
       selected: key === selectedArrow,
       failing: flow !== undefined && flow.failed > 0,
+      crowded: isCrowded,
       severed: links.some(isCut),
       cramped: [route.start, route.end].some((card) => isNear(card, enclose([route.label]), 2 * GRID)),
       onpath: isOnPath(marks?.path ?? [], from, to),

@@ -18,7 +18,7 @@ const CHIP = { padding: 11, letter: 7 };
 const CARD_PADDING = 14;
 
 /** As few first letters as tell the regions apart; for names such as eu-west-1a, the last ones. */
-export function abbreviate(names: readonly string[]): ReadonlyMap<string, string> {
+function abbreviate(names: readonly string[]): ReadonlyMap<string, string> {
   const cuts = [2, -2, 3, -3].map((at) => names.map((name) => (at > 0 ? name.slice(0, at) : name.slice(at))));
   const short = cuts.find((each) => new Set(each).size === names.length) ?? names;
   return new Map(names.map((name, at) => [name, short[at]!]));

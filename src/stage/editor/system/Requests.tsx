@@ -9,7 +9,7 @@ import type { Frame, Session } from '../../../run/state/types.ts';
 const DOTS_MAX = 200;
 
 /** The point at a share of the way along a line with corners. */
-export function pointAlong(points: readonly Point[], share: number): Point {
+function pointAlong(points: readonly Point[], share: number): Point {
   const lengths = points.slice(1).map(({ x, y }, at) => Math.hypot(x - points[at]!.x, y - points[at]!.y));
   let left = share * lengths.reduce((sum, length) => sum + length, 0);
   for (const [at, length] of lengths.entries()) {

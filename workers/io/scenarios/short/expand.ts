@@ -29,6 +29,7 @@ import { checkAccepted } from './accept.ts';
 import { checkPositions } from './positions.ts';
 import { listPartNodes } from './part-nodes.ts';
 import { warnOfIgnoredTargets, withCurrentMembers } from '../target-members.ts';
+import { AFTER_LAST_EVENT, horizonAfter } from '../horizon.ts';
 import { laidOut } from './layout.ts';
 import { partParameters, readPartRegions, readParts, type System } from './parts.ts';
 import type { ShortForm } from '../../../core/contract/types.ts';
@@ -100,8 +101,6 @@ export const SHORT_KEYS = [...OTHER_KEYS, ...Object.keys(plainKeys)];
 
 /** The number of nodes of a scenario that names none. */
 const NODES_USUAL = 5;
-/** How long a run goes on after its last event, unless `until` says otherwise. */
-const AFTER_LAST_EVENT = 5 * SECOND;
 const TIMEOUT_AWAITED_MAX = 60 * SECOND;
 
 export type Expanded = {
@@ -270,11 +269,6 @@ function readView(reader: Reader, written: Json | undefined, { nodes }: Scenario
   return view ? { view } : {};
 }
 
-export function horizonAfter(times: readonly number[], usual: number = plainKeys.until.default): number {
-  const last = times.reduce((latest, time) => Math.max(latest, time), 0);
-  return last < usual ? usual : last + AFTER_LAST_EVENT;
-}
-
 /** A request that hangs after an event counts as failed only at its timeout, so the run lasts until then. */
 function horizonOfSystem(events: readonly number[], parts: readonly Part[]): number {
   const callers = parts.filter(({ is, calls }) => is === 'clients' && calls?.length);
@@ -361,7 +355,7 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   const { parts, instances, warnings } = aboutParts(system, names);
   const times = events.map(([{ at }]) => at.time);
   const usualHorizon = Math.max(
-    horizonAfter([...times, endOfLoad(processes), ...workload.map(({ time }) => time)], running.horizon),
+    horizonAfter([...times, endOfLoad(processes), ...workload.map(({ time }) => time)], running.horizon ?? plainKeys.until.default),
     horizonOfSystem(times, parts),
   );
   const draft: Scenario = {
