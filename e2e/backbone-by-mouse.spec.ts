@@ -21,7 +21,9 @@ import {
   stepUntil,
   switchTo,
   visit,
-  WORK, showDetails } from './support/person.ts';
+  WORK,
+  showDetails,
+} from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const ABILENE = 'routing-abilene';
@@ -149,7 +151,7 @@ test('stepping over a recorded cut plays it again, and back takes it away; what 
   const before = await now(page);
   await cutByScissors(page, 'IPLS–KSCY', 0.5);
   await showDetails(page);
-await button(page, 'What to watch').click();
+  await button(page, 'What to watch').click();
   await expect(caption(page)).toContainText(builtinScenarios.find(({ id }) => id === ABILENE)!.text.en.watch);
   await button(page, 'Step back').click();
   await standsAt(page, before.event);

@@ -5,7 +5,7 @@ import { expect, test } from './support/test.ts';
 test('one crash blocks two-phase commit, and the page says why nobody can be made to disagree', async ({ page }) => {
   await openScenario(page, 'commit-two-phase', '52ms');
   await showDetails(page);
-await button(page, 'Break it').click();
+  await button(page, 'Break it').click();
   await settle(page);
   const tasks = page.getByRole('list', { name: 'Break it' });
   await expect(tasks.getByRole('status')).toHaveText(['Not yet.', 'Not yet.']);

@@ -30,7 +30,9 @@ for (const scenario of ['routing-abilene', 'paxos-round', 'broker-work-queue', '
   });
 }
 
-test('the seed, the layers, the step count, the checks and "Fork here" come and go with "Details"', async ({ page }) => {
+test('the seed, the layers, the step count, the checks and "Fork here" come and go with "Details"', async ({
+  page,
+}) => {
   await openScenario(page, 'broker-partitions');
   const details = [
     page.getByRole('banner').getByText(/^seed/),

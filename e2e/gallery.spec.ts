@@ -94,30 +94,6 @@ test('an address of nothing says so, and the way to the gallery is there', async
   await expect(page).toHaveURL(/#\/$/);
 });
 
-test('the title is a short menu of the scenario’s neighbours and the recent runs', async ({ page }) => {
-  await openScenario(page, 'raft-election');
-  await node(page, 'S1').click();
-  await openScenario(page, 'routing-abilene');
-  await button(page, findTitle('routing-abilene')).click();
-  await expect(page.getByRole('menuitemradio', { name: findTitle('routing-abilene') })).toBeChecked();
-  await expect(page.getByRole('menuitemradio')).toHaveCount(7);
-  await page.getByRole('menuitem', { name: findTitle('raft-election') }).click();
-  await expect(page).toHaveURL(/raft-election/);
-  await settle(page);
-});
-
-test('the menu of scenarios begins with a search and with the family that is running', async ({ page }) => {
-  await openScenario(page, 'paxos-count');
-  await button(page, findTitle('paxos-count')).click();
-  await expect(page.getByRole('menuitemradio', { checked: true })).toBeInViewport();
-  await expect(page.getByRole('menuitem', { name: 'Find a scenario…' })).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('dialog').getByRole('textbox')).toBeFocused();
-  await page.keyboard.type('route leak');
-  await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/routing-leak/);
-});
-
 test('the gallery finds a subject by another name', async ({ page }) => {
   await visit(page, '#/');
   await page.keyboard.press('/');

@@ -29,7 +29,7 @@ test('steps through Kafka follow a key from its hash to its consumer, and with a
     await expect(caption).toContainText(said);
   }
   await showDetails(page);
-await expect(button(page, 'Go to')).toContainText(/Kafka.? step \d+/);
+  await expect(button(page, 'Go to')).toContainText(/Kafka.? step \d+/);
   await expect(button(page, 'Break it')).toHaveCount(0);
 
   const stepBy = page.getByRole('group', { name: 'Step by' });
@@ -55,7 +55,7 @@ test('a legend names what has no label on the stage, and the rest when it is ask
   await expect(entries.filter({ hasText: 'Heartbeat' })).toBeHidden();
   await expect(entries.filter({ hasText: 'Vote request' })).toBeHidden();
   await showDetails(page);
-await legend.getByRole('button', { name: 'all symbols' }).click();
+  await legend.getByRole('button', { name: 'all symbols' }).click();
   await expect(entries.filter({ hasText: 'Vote request' })).toBeVisible();
 });
 

@@ -13,7 +13,9 @@ import {
   settle,
   standsAt,
   visit,
-  type WindowPoint, showDetails } from './support/person.ts';
+  type WindowPoint,
+  showDetails,
+} from './support/person.ts';
 import { openShortened } from './support/shortened.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
@@ -153,7 +155,7 @@ test.describe('with a finger', () => {
 test('the buttons of the caption keep their places while one steps and reads the instructions', async ({ page }) => {
   await openScenario(page, 'raft-election', '20');
   await showDetails(page);
-const [about, why] = [button(page, 'What to watch'), button(page, 'Why?')];
+  const [about, why] = [button(page, 'What to watch'), button(page, 'Why?')];
   await expect(why).toBeVisible();
   const places = [await about.boundingBox(), await why.boundingBox()];
   const next = page.locator('.nextb');

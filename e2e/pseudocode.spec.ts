@@ -24,7 +24,7 @@ test('the pseudocode opens at the first step and follows the steps, yields to a 
   await button(page, 'Hide the pseudocode').click();
   await reload(page);
   await showDetails(page);
-await expect(button(page, 'Pseudocode')).toHaveAttribute('aria-expanded', 'false');
+  await expect(button(page, 'Pseudocode')).toHaveAttribute('aria-expanded', 'false');
   await expect(panel).toBeHidden();
   await page.keyboard.press('a');
   await expect(line).toBeVisible();

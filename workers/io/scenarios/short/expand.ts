@@ -355,7 +355,10 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   const { parts, instances, warnings } = aboutParts(system, names);
   const times = events.map(([{ at }]) => at.time);
   const usualHorizon = Math.max(
-    horizonAfter([...times, endOfLoad(processes), ...workload.map(({ time }) => time)], running.horizon ?? plainKeys.until.default),
+    horizonAfter(
+      [...times, endOfLoad(processes), ...workload.map(({ time }) => time)],
+      running.horizon ?? plainKeys.until.default,
+    ),
     horizonOfSystem(times, parts),
   );
   const draft: Scenario = {
