@@ -39,7 +39,8 @@ export function Chips({ editing, form, frame, card }: Props): ReactNode {
   const nodes = listNodes(editing.session, form, frame, card).filter(
     (node) => !isMonitor(form, node.spec.id) && !(node.up && isOnStandby(node)),
   );
-  if (nodes.length < 2) return null;
+  // The figures of weak spots take the chips' room.
+  if (nodes.length < 2 || editing.store.getState().marks) return null;
   const letters = abbreviate([...new Set(form.instances.flatMap(({ region }) => region ?? []))]);
   const chips = nodes.map((node, at) => ({
     node,

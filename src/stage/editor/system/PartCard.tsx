@@ -60,11 +60,23 @@ function countInstances({ editing, form, frame, card }: Props, showsWeakSpots: b
   return ids.filter((id) => !isMonitor(form, id)).length;
 }
 
+const listConditions = ({ measures, card }: Props) =>
+  measures?.conditions?.filter(({ part }) => part === card.part) ?? [];
+
+function isLimit({ measures, card }: Props): boolean {
+  const limit = measures?.system?.limit;
+  return limit?.kind === 'part' && limit.name === card.part;
+}
+
+/** The weak spots have tints of their own. */
+const hueOf = ({ editing, form, card }: Props): string | undefined =>
+  editing.store.getState().marks ? undefined : kindOf(form.document, card.part, form.kinds)?.hue;
+
 /** A part in the diagram: its name, kind and state, and as many details as the zoom has room for. */
 export function PartCard(
   props: Props & { readonly isLit: boolean; readonly bounds: Box; readonly handlers: ComponentProps<'button'> },
 ): ReactNode {
-  const { editing, card, form, frame, measures, isLit, bounds, handlers } = props;
+  const { editing, card, form, frame, isLit, bounds, handlers } = props;
   const { part, x, y, width, height } = card;
   const { marks } = useStore(editing.store);
   const instances = listInstances(form, card);
@@ -75,13 +87,12 @@ export function PartCard(
   // A name of two lines leaves no room for a figure.
   const isFull = wrapName(part).length > 1 && path.length + failed.length === 0;
   const length = countInstances(props, Boolean(marks));
-  const conditions = marks ? [] : (measures?.conditions ?? []).filter((each) => each.part === part);
-  const limit = measures?.system?.limit;
+  const conditions = marks ? [] : listConditions(props);
   const language = currentLanguage();
   const states = {
     hascondition: conditions.length > 0,
     several: length > 1 && !marks,
-    bottleneck: !marks && limit?.kind === 'part' && limit.name === part,
+    bottleneck: !marks && isLimit(props),
     crashed: !marks && crashed > 0,
     lit: isLit,
     onpath: path.includes(part) || failed.includes(part),
@@ -97,7 +108,7 @@ export function PartCard(
         type="button"
         data-part={part}
         data-severity={severity}
-        data-hue={marks ? undefined : kindOf(form.document, part, form.kinds)?.hue}
+        data-hue={hueOf(props)}
         title={conditions.map(({ text }) => text[language]).join('\n') || undefined}
         className={classes('partcard', states)}
         {...handlers}
@@ -108,7 +119,7 @@ export function PartCard(
           {figure && !isFull ? <strong>{figure}</strong> : state}
         </span>
       </button>
-      {marks ? null : <Chips {...props} />}
+      <Chips {...props} />
       <small>
         {isFull && figure} {note}
       </small>

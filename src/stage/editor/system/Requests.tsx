@@ -14,8 +14,8 @@ function pointAlong(points: readonly Point[], share: number): Point {
   let left = share * lengths.reduce((sum, length) => sum + length, 0);
   for (const [at, length] of lengths.entries()) {
     const [from, to] = [points[at]!, points[at + 1]!];
-    if (left < length)
-      return { x: from.x + ((to.x - from.x) * left) / length, y: from.y + ((to.y - from.y) * left) / length };
+    const part = left / length;
+    if (part < 1) return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
     left -= length;
   }
   return points.at(-1)!;

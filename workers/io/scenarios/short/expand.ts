@@ -29,7 +29,7 @@ import { checkAccepted } from './accept.ts';
 import { checkPositions } from './positions.ts';
 import { listPartNodes } from './part-nodes.ts';
 import { warnOfIgnoredTargets, withCurrentMembers } from '../target-members.ts';
-import { AFTER_LAST_EVENT, horizonAfter } from '../horizon.ts';
+import { AFTER_LAST_EVENT, horizonAfter, USUAL_HORIZON } from '../horizon.ts';
 import { laidOut } from './layout.ts';
 import { partParameters, readPartRegions, readParts, type System } from './parts.ts';
 import type { ShortForm } from '../../../core/contract/types.ts';
@@ -39,7 +39,7 @@ import { checkExpectation } from '../expectations.ts';
 
 /** The keys that hold one value. */
 export const plainKeys = {
-  until: { type: 'duration', default: 10 * SECOND },
+  until: { type: 'duration', default: USUAL_HORIZON },
   /** Like `until`, but the run ends earlier if it comes to rest. */
   horizon: { type: 'duration', default: null },
   /** Default: by the delays of the run. */
@@ -355,10 +355,7 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   const { parts, instances, warnings } = aboutParts(system, names);
   const times = events.map(([{ at }]) => at.time);
   const usualHorizon = Math.max(
-    horizonAfter(
-      [...times, endOfLoad(processes), ...workload.map(({ time }) => time)],
-      running.horizon ?? plainKeys.until.default,
-    ),
+    horizonAfter([...times, endOfLoad(processes), ...workload.map(({ time }) => time)], running.horizon),
     horizonOfSystem(times, parts),
   );
   const draft: Scenario = {
