@@ -24,7 +24,6 @@ const preferences = {
     theme: 'system',
     language: 'en',
     singleKeys: true,
-    large: false,
     columns: null,
     drawers: {},
     pseudocode: null,

@@ -1,25 +1,18 @@
 import type { ReactNode } from 'react';
 import { loadDeferredTexts, useText } from '../base/i18n/text.ts';
-import { embedding } from '../base/preferences/embedding.ts';
 import { lazyComponent } from '../base/ui/lazy-component.tsx';
 import { OpenFile } from '../dialogs/open/OpenFile.tsx';
 import type { SimulatorClient } from '../run/worker/client.ts';
-import { ScenarioScreen, ErrorScreen, FullScreen } from './shell/ScenarioScreen.tsx';
+import { ScenarioScreen, ErrorScreen } from './shell/ScenarioScreen.tsx';
 import { useSource } from './routing/useSource.ts';
 import { NavigationContext } from './routing/navigation.ts';
 
-const EmbedScreen = lazyComponent(
-  async () => (await Promise.all([import('./embed/EmbedScreen.tsx'), loadDeferredTexts()]))[0],
-  'EmbedScreen',
-);
 // Loaded lazily, since a scenario's own URL does not need the gallery.
 const Gallery = lazyComponent(
   async () => (await Promise.all([import('./gallery/GalleryPage.tsx'), loadDeferredTexts()]))[0],
   'GalleryPage',
   () => <main className="gal" aria-busy="true" />,
 );
-
-const Screen = embedding ? EmbedScreen : FullScreen;
 
 /** Shows the screen that the URL names. All runs of a page share one worker. */
 export function App({ client }: { readonly client: SimulatorClient }): ReactNode {
@@ -33,7 +26,7 @@ export function App({ client }: { readonly client: SimulatorClient }): ReactNode
         ) : null}
         {isMissing ? <ErrorScreen sentence={text('app.file-missing')} /> : null}
         {source === null && !isMissing ? <Gallery simulator={client.simulator} /> : null}
-        {source ? <ScenarioScreen key={number} client={client} source={source} Screen={Screen} /> : null}
+        {source ? <ScenarioScreen key={number} client={client} source={source} /> : null}
       </NavigationContext>
     </OpenFile>
   );

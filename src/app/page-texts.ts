@@ -3,6 +3,7 @@
 type EnglishTexts = typeof import('./embed/text.en.ts').texts &
   typeof import('./gallery/text.en.ts').texts &
   typeof import('./palette/text.en.ts').texts &
+  typeof import('./present/text.en.ts').texts &
   typeof import('./shell/eager-text.en.ts').texts &
   typeof import('./shell/text.en.ts').texts &
   typeof import('../base/ui/eager-text.en.ts').texts &

@@ -21,7 +21,7 @@ export const synonyms: { readonly [id: string]: string } = {
   png: 'export image picture screenshot download 导出 图片 截图',
   theme: 'theme dark mode light mode 主题 深色 浅色',
   language: 'language Chinese English 语言 中文 英文',
-  large: 'font size zoom presentation 字号 字体',
+  present: 'large text font size projector slides 大字号 字体 投影 幻灯片',
   pseudocode: 'pseudocode algorithm code rules 伪代码 算法 代码',
   metrics: 'metrics latency delay p99 p50 throughput reliability statistics 指标 延迟 时延 吞吐量 可靠性 统计',
   charts: 'charts metrics graph plot latency percentiles 图表 曲线 指标 延迟',

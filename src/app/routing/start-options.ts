@@ -36,6 +36,7 @@ export function readStartOptions(): StartOptions {
   firstRun ??= currentHash();
   const search = new URLSearchParams(location.search);
   if (currentHash() !== firstRun) search.delete('at');
+  if (search.has('present')) search.set('paused', '');
   return parseStartOptions(search.toString(), location.hash);
 }
 

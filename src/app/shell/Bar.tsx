@@ -18,6 +18,7 @@ import { useHistory } from '../commands/useHistory.ts';
 import { useShortcuts } from '../commands/useShortcuts.ts';
 import { useTypedAhead } from '../commands/useTypedAhead.ts';
 import type { OpenedMenu } from '../../base/ui/open-menu.ts';
+import { setPresenting } from '../present/presenting.ts';
 
 const MoreMenu = lazyComponent(() => import('./MoreMenu.tsx'), 'MoreMenu');
 
@@ -51,6 +52,9 @@ export function Bar({ actions, opened, open }: Props): ReactNode {
       <span className="grp choices">
         <LanguageButton />
       </span>
+      <button type="button" className="btn ghost only-desk" onClick={() => setPresenting(true)}>
+        {text('present.enter')}
+      </button>
       <button type="button" className="btn primary only-desk" onClick={() => open('share')}>
         {text('app.share')}
       </button>

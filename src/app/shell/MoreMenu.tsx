@@ -24,6 +24,7 @@ import type { BufferedInput } from '../commands/useTypedAhead.ts';
 import { NavigationContext } from '../routing/navigation.ts';
 import { offersWeakSpots } from '../../panels/weak-spots/DesignCard.tsx';
 import type { OpenedMenu } from '../../base/ui/open-menu.ts';
+import { presenting, setPresenting } from '../present/presenting.ts';
 
 const Palette = lazyComponent(() => import('../palette/Palette.tsx'), 'Palette');
 const Shortcuts = lazyComponent(() => import('../palette/Shortcuts.tsx'), 'Shortcuts');
@@ -35,7 +36,6 @@ const ExperimentDialog = lazyComponent(
   'ExperimentDialog',
 );
 const ShareDialog = lazyComponent(() => import('../../dialogs/share/ShareDialog.tsx'), 'ShareDialog');
-const AnimationDialog = lazyComponent(() => import('../../dialogs/share/AnimationDialog.tsx'), 'AnimationDialog');
 const SettingsDialog = lazyComponent(() => import('../../panels/settings/SettingsDialog.tsx'), 'SettingsDialog');
 
 type Props = {
@@ -72,7 +72,6 @@ export function MoreMenu({ actions, opened, open, typed }: Props): ReactNode {
   const language = useLanguage();
   const theme = useTheme();
   const singleKeys = usePreference('singleKeys');
-  const large = usePreference('large');
   const phone = useMedia(PHONE);
   const { redo } = useHistory(session);
   const { settle, startAfresh } = use(NavigationContext);
@@ -154,14 +153,13 @@ export function MoreMenu({ actions, opened, open, typed }: Props): ReactNode {
     { ...dialogItem('share', 'app.share', 'share'), separated: true },
     { id: 'svg', name: text('app.picture.svg'), icon: 'save', onSelect: () => void savePicture(session, 'svg') },
     { id: 'png', name: text('app.picture.png'), icon: 'save', onSelect: () => void savePicture(session, 'png') },
-    dialogItem('animation', 'animation.title', 'play'),
     {
-      id: 'large',
-      name: text(large ? 'app.size.usual' : 'app.size.large'),
-      icon: 'eye',
-      separated: true,
-      onSelect: () => setPreference('large', !large),
+      id: 'animation',
+      name: text('animation.title'),
+      icon: 'play',
+      onSelect: () => presenting.setState({ isExporting: true }),
     },
+    { id: 'present', name: text('present.enter'), icon: 'eye', separated: true, onSelect: () => setPresenting(true) },
     { ...dialogItem('palette', 'app.find', 'search'), shortcut: keyName('K', 'command') },
     { id: 'help', name: text('app.help'), icon: 'about', onSelect: () => window.open(guideAddress(language)) },
     { ...dialogItem('shortcuts', 'app.shortcuts', 'about'), shortcut: '?' },
@@ -180,7 +178,6 @@ export function MoreMenu({ actions, opened, open, typed }: Props): ReactNode {
     palette: <Palette actions={actions} more={items} typed={typed} close={close} />,
     shortcuts: <Shortcuts close={close} />,
     share: <ShareDialog session={session} close={close} />,
-    animation: <AnimationDialog session={session} close={close} />,
     compare: <CompareMenu session={session} at={at} compare={(set) => void compare(set)} close={close} />,
     settings: <SettingsDialog session={session} open={(request) => void runAnew(request)} close={close} />,
     experiment: <ExperimentDialog session={session} open={settle} close={close} />,

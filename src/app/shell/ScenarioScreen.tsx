@@ -1,13 +1,4 @@
-import {
-  useEffect,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-  useSyncExternalStore,
-  type ComponentType,
-  type ReactNode,
-} from 'react';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { loadDeferredTexts, useLanguage, useText } from '../../base/i18n/text.ts';
 import { RetryBoundary, lazyComponent } from '../../base/ui/lazy-component.tsx';
@@ -30,9 +21,17 @@ import { runtimeKey } from '../../base/i18n/keys.ts';
 import { hasCode, isWriting, useShowsParts } from '../../stage/useIsSheet.ts';
 import { isServed } from '../../run/code/addresses.ts';
 import { awaitedCode } from '../../run/code/awaited-code.ts';
-import { isEditingLesson } from '../../run/state/lesson.ts';
 import { showsDetails } from '../../run/state/details.ts';
+import { isEditingLesson, isPlayingLesson } from '../../run/state/lesson.ts';
 import { useMedia } from '../../base/ui/useMedia.ts';
+import { embedding } from '../../base/preferences/embedding.ts';
+import { presenting } from '../present/presenting.ts';
+
+const PresentScreen = lazyComponent(
+  async () => (await Promise.all([import('../present/PresentScreen.tsx'), loadDeferredTexts()]))[0],
+  'PresentScreen',
+  () => <main className="sorry" data-idle="false" aria-busy="true" />,
+);
 
 const Said = lazyComponent(() => import('../../dialogs/share/SharedComment.tsx'), 'SharedComment');
 const Warnings = lazyComponent(() => import('./Warnings.tsx'), 'Warnings');
@@ -66,16 +65,15 @@ document.addEventListener('focusin', () => (hadFocus = true), { once: true });
 type Props = {
   readonly client: SimulatorClient;
   readonly source: Source;
-  readonly Screen: ComponentType<ScreenProps>;
 };
 
-/** Opens one run, or two side by side, and shows them in `Screen`. */
+/** Opens one run, or two side by side. */
 export function ScenarioScreen(props: Props): ReactNode {
   const [attempt, setAttempt] = useState(0);
   return <Opening key={attempt} again={() => setAttempt(attempt + 1)} {...props} />;
 }
 
-function Opening({ client, source, Screen, again }: Props & { readonly again: () => void }): ReactNode {
+function Opening({ client, source, again }: Props & { readonly again: () => void }): ReactNode {
   const text = useText();
   const opened = useSession(client, source);
   switch (opened.kind) {
@@ -101,7 +99,7 @@ function Opening({ client, source, Screen, again }: Props & { readonly again: ()
     case 'open':
       return (
         <CompareContext value={opened}>
-          <Runs session={opened.session} pair={opened.pair} Screen={Screen} />
+          <Runs session={opened.session} pair={opened.pair} />
         </CompareContext>
       );
   }
@@ -133,7 +131,7 @@ type RunsProps = { readonly session: OpenSession; readonly pair: Pair | null };
 const noRuns: readonly RunOnPage[] = [];
 
 /** The screen of one or two runs. The bar, panels, caption and transport belong to the focused run. */
-function Runs({ session, pair, Screen }: RunsProps & Pick<Props, 'Screen'>): ReactNode {
+function Runs({ session, pair }: RunsProps): ReactNode {
   const focused = useSyncExternalStore(
     (changed) => pair?.store.subscribe(changed) ?? (() => {}),
     () => pair?.store.getState().focused ?? session,
@@ -142,6 +140,9 @@ function Runs({ session, pair, Screen }: RunsProps & Pick<Props, 'Screen'>): Rea
     () => pair?.runs.map((run, at): RunOnPage => ({ session: run, letter: at === 0 ? 'A' : 'B' })) ?? noRuns,
     [pair],
   );
+  const isAsked = useStore(presenting, (now) => now.isAsked || now.isExporting);
+  const isLesson = useStore(focused.store, isPlayingLesson);
+  const Screen = isAsked || isLesson || embedding ? PresentScreen : FullScreen;
   return (
     <RunsContext value={runs}>
       <Screen session={focused} first={session} pair={pair} />
@@ -153,7 +154,7 @@ function Runs({ session, pair, Screen }: RunsProps & Pick<Props, 'Screen'>): Rea
 export type ScreenProps = RunsProps & { readonly first: OpenSession };
 
 /** Bar, stage, caption, drawer, inspector, transport. */
-export function FullScreen({ session, first, pair }: ScreenProps): ReactNode {
+function FullScreen({ session, first, pair }: ScreenProps): ReactNode {
   const main = useRef<HTMLElement>(null);
   const [table, setTable] = useState(false);
   const [asking, ask] = useState<Asking>(null);

@@ -26,8 +26,6 @@ export const texts = {
   'app.help': 'Help',
   'app.picture.svg': 'Save as a picture (SVG)',
   'app.picture.png': 'Save as a picture (PNG)',
-  'app.size.large': 'Large text',
-  'app.size.usual': 'Normal text',
   'app.course': 'Course',
   'app.skip.transport': 'Skip to the playback controls',
   'app.skip.network': 'Skip to the network',

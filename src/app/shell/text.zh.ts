@@ -26,8 +26,6 @@ export const texts = {
   'app.help': '帮助',
   'app.picture.svg': '存为图片（SVG）',
   'app.picture.png': '存为图片（PNG）',
-  'app.size.large': '大字号',
-  'app.size.usual': '标准字号',
   'app.course': '课程',
   'app.skip.transport': '跳到播放控制',
   'app.skip.network': '跳到网络',

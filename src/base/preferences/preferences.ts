@@ -18,8 +18,6 @@ export type Preferences = {
   readonly language: Language;
   /** Whether keys without ⌘ or Ctrl do something (WCAG 2.1.4: they can be turned off). */
   readonly singleKeys: boolean;
-  /** Larger text, for presentations. */
-  readonly large: boolean;
   /** The chosen columns of the packet list; null for the defaults. */
   readonly columns: readonly string[] | null;
   /** The drawer's last page, for each family of scenarios. */
@@ -58,7 +56,6 @@ function soundOf(stored: unknown): Partial<Preferences> {
     theme,
     language,
     singleKeys,
-    large,
     columns,
     drawers: left,
     drawerHeight,
@@ -68,7 +65,6 @@ function soundOf(stored: unknown): Partial<Preferences> {
     ...(theme && themes.includes(theme) && { theme }),
     ...(language && languages.includes(language) && { language }),
     ...(typeof singleKeys === 'boolean' && { singleKeys }),
-    ...(typeof large === 'boolean' && { large }),
     ...(Array.isArray(columns) && { columns: columns.map(String) }),
     ...(typeof drawerHeight === 'number' && { drawerHeight }),
     ...((typeof pseudocode === 'boolean' || pseudocode === null) && { pseudocode }),
@@ -84,7 +80,6 @@ export const preferences = createStore<Preferences>()(
       theme: 'system',
       language: languageOfBrowser(),
       singleKeys: true,
-      large: false,
       columns: null,
       drawers: {},
       drawerHeight: null,
@@ -126,12 +121,11 @@ export function setPreference<Name extends keyof Preferences>(name: Name, value:
 const THEME_KEY = 'netsplit.theme';
 
 /**
- * Keeps `data-theme` (absent for the system's theme) and `data-size` on the root element in sync with the preferences.
+ * Keeps `data-theme` (absent for the system's theme) and the drawer's height on the root element in sync with the preferences.
  */
 export function applyPreferences(root: HTMLElement): () => void {
-  const apply = ({ theme, large, drawerHeight }: Preferences): void => {
+  const apply = ({ theme, drawerHeight }: Preferences): void => {
     root.style.setProperty('--drawer-chosen', drawerHeight === null ? null : `${drawerHeight}px`);
-    root.dataset['size'] = large ? 'large' : 'usual';
     if (theme === 'system') delete root.dataset['theme'];
     else root.dataset['theme'] = theme;
     if (theme === 'system') storage.removeItem(THEME_KEY);
@@ -140,7 +134,7 @@ export function applyPreferences(root: HTMLElement): () => void {
   apply(preferences.getState());
   // Writing even unchanged values makes the browser recompute the styles of the whole page.
   return preferences.subscribe((now, before) => {
-    if (now.theme !== before.theme || now.large !== before.large || now.drawerHeight !== before.drawerHeight) {
+    if (now.theme !== before.theme || now.drawerHeight !== before.drawerHeight) {
       apply(now);
     }
   });

@@ -1,6 +1,6 @@
 import { createContext } from 'react';
 
-type RunDialog = 'share' | 'animation' | 'settings' | 'experiment' | 'limit' | 'hunt' | 'explore';
+type RunDialog = 'share' | 'settings' | 'experiment' | 'limit' | 'hunt' | 'explore';
 
 /** The bar's menu, or one of the dialogs that it, keys and buttons open. */
 export type OpenedMenu = 'menu' | 'compare' | 'palette' | 'shortcuts' | RunDialog | null;

@@ -3,6 +3,7 @@ import type { BranchEdit, BranchId } from '../../../workers/service/contract.ts'
 import { changesRun, type Suggestion } from '../../../workers/core/model/presentation/suggestion.ts';
 import { sourceBranch } from '../../run/state/branches.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 
 /** The branch for which the suggestion was written: the scenario as it was opened, or as its text was last edited. */
 export function untouchedBranch({ branches, branch }: SessionState): BranchId {
@@ -17,14 +18,24 @@ function asOneAction(edit: BranchEdit, first: BranchEdit): BranchEdit {
 /**
  * Earlier interventions stay in their own branch, and Undo takes the suggestion back.
  * @param runs the run on the page, or A and B
+ * @param now the time of an action for which the suggestion names none; default: the playhead's
  * @returns false if the suggestion cannot be applied; the session then reports the reason
  */
-export async function performSuggestion(runs: readonly Session[], suggestion: Suggestion): Promise<boolean> {
+export async function performSuggestion(
+  runs: readonly Session[],
+  suggestion: Suggestion,
+  now?: Nanoseconds,
+): Promise<boolean> {
   const session = (suggestion.in === 'B' ? runs[1] : null) ?? runs[0]!;
   const { simulator, store, player } = session;
   player.pause();
   const base = untouchedBranch(store.getState());
-  const planned = await simulator.planSuggestion(store.getState().info.run, base, suggestion, player.playhead.time);
+  const planned = await simulator.planSuggestion(
+    store.getState().info.run,
+    base,
+    suggestion,
+    now ?? player.playhead.time,
+  );
   if (!planned.ok) {
     store.setState({ problem: planned.problem });
     return false;

@@ -8,7 +8,6 @@ import { Text } from '../../base/i18n/Text.tsx';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
-import { isPlayingLesson } from '../../run/state/lesson.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
@@ -31,12 +30,7 @@ import { useTopic, withoutStep, type Topic } from './useTopic.ts';
 import { brokenLine, invariantText } from '../../run/checks/violations.ts';
 import './caption.css';
 
-// Few runs have a lesson, and few scenarios show two runs.
-const LessonPlayer = lazyComponent(
-  () => import('../lessons/LessonPlayer.tsx'),
-  'LessonPlayer',
-  () => <div className="caption" />,
-);
+// Few scenarios show two runs.
 const CaptionOfTwo = lazyComponent(
   () => import('./CaptionOfTwo.tsx'),
   'CaptionOfTwo',
@@ -70,15 +64,6 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const challenges = useChallenges(session);
 
-  const hasLesson = useStore(session.store, isPlayingLesson);
-  if (hasLesson) {
-    return (
-      <NamesContext value={names}>
-        <ProblemBanner session={session} />
-        <LessonPlayer session={session} />
-      </NamesContext>
-    );
-  }
   return (
     <NamesContext value={names}>
       <ProblemBanner session={session} />

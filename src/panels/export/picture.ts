@@ -1,8 +1,9 @@
 /** Exports the visible run as an image: its title, the stage with its legend, and the space–time diagram if open. */
 import { Drawing, escaped, patterns, plainColour } from './svg.ts';
+import { scaleOf } from '../../base/ui/scale.ts';
 
 /** The margin around the picture, and the height of its title (px). */
-export const MARGIN = 16;
+const MARGIN = 16;
 const TITLE = 56;
 /** Between stage and diagram (px). */
 const GAP = 8;
@@ -43,6 +44,16 @@ export function pictureOf(title: string, below: string): SvgImage {
     '</svg>',
   ].join('');
   return { text, width, height };
+}
+
+/** Present's screen as it stands, without its buttons. */
+export function pictureOfSlide(): SvgImage {
+  const slide = document.querySelector<HTMLElement>('.slide')!;
+  const { offsetWidth: width, offsetHeight: height } = slide;
+  const without = `${CONTROLS}, .slide > header > :not(h1, .dots), .slidemoves, .slidecontrols .btn, .selectionactions`;
+  const drawn = new Drawing({ left: 0, top: 0 }, without, scaleOf(slide)).of(slide);
+  const size = `width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"`;
+  return { text: `<svg xmlns="http://www.w3.org/2000/svg" ${size}>${patterns()}${drawn}</svg>`, width, height };
 }
 
 export async function decoded({ text }: SvgImage): Promise<HTMLImageElement> {

@@ -87,9 +87,14 @@ export class Drawing {
   private readonly left: number;
   private readonly top: number;
   private readonly without: string;
+  private readonly scale: number;
 
-  /** @param without a selector of the elements to omit */
-  constructor({ left, top }: Pick<DOMRect, 'left' | 'top'>, without: string) {
+  /**
+   * @param without a selector of the elements to omit
+   * @param scale by which the page has enlarged the elements. They are drawn at the size of their layout.
+   */
+  constructor({ left, top }: Pick<DOMRect, 'left' | 'top'>, without: string, scale = 1) {
+    this.scale = scale;
     this.left = left;
     this.top = top;
     this.without = without;
@@ -106,8 +111,12 @@ export class Drawing {
     return this.ground(node, style) + (style.contain === 'strict' ? this.clipped(node, inside) : inside);
   }
 
+  private unscaled({ x, y, width, height }: DOMRect): DOMRect {
+    return new DOMRect(x / this.scale, y / this.scale, width / this.scale, height / this.scale);
+  }
+
   private clipped(element: Element, inside: string): string {
-    const { left, top, width, height } = element.getBoundingClientRect();
+    const { left, top, width, height } = this.unscaled(element.getBoundingClientRect());
     const box = { x: left - this.left, y: top - this.top, width, height };
     const place = Object.entries(box).map(([name, value]) => attribute(name, value));
     return `<svg${place.join('')}${attribute('viewBox', Object.values(box).join(' '))}>${inside}</svg>`;
@@ -121,7 +130,7 @@ export class Drawing {
     const border =
       colour === undefined ? '' : attribute('stroke', plainColour(colour)) + attribute('stroke-width', line);
     if (fill.endsWith(',0.000)') && border === '') return '';
-    const { left, top, width, height } = element.getBoundingClientRect();
+    const { left, top, width, height } = this.unscaled(element.getBoundingClientRect());
     const radius = Math.min(parseFloat(borderTopLeftRadius) || 0, height / 2);
     return `<rect${attribute('x', left - this.left)}${attribute('y', top - this.top)}${attribute('width', width)}${attribute('height', height)}${attribute('rx', radius)}${attribute('fill', fill)}${border}/>`;
   }
@@ -136,7 +145,7 @@ export class Drawing {
     for (const { segment, index } of new Intl.Segmenter().segment(data)) {
       range.setStart(node, index);
       range.setEnd(node, index + segment.length);
-      const [box] = range.getClientRects();
+      const [box] = [...range.getClientRects()].map((each) => this.unscaled(each));
       if (!box || box.width === 0) continue;
       const line = lines.at(-1);
       if (line && Math.abs(line.bottom - box.bottom) < box.height / 2) line.text += segment;
@@ -154,13 +163,13 @@ export class Drawing {
   }
 
   private image(canvas: HTMLCanvasElement): string {
-    const { left, top, width, height } = canvas.getBoundingClientRect();
+    const { left, top, width, height } = this.unscaled(canvas.getBoundingClientRect());
     if (width === 0 || canvas.width === 0) return '';
     return `<image${attribute('x', left - this.left)}${attribute('y', top - this.top)}${attribute('width', width)}${attribute('height', height)} href="${canvas.toDataURL()}"/>`;
   }
 
   private drawing(svg: SVGSVGElement): string {
-    const { left, top, width, height } = svg.getBoundingClientRect();
+    const { left, top, width, height } = this.unscaled(svg.getBoundingClientRect());
     if (width === 0 || height === 0) return '';
     const view = svg.getAttribute('viewBox');
     const inside = [...svg.children].map((child) => styled(child)).join('');

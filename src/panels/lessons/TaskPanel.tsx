@@ -4,7 +4,6 @@ import type { RunPoint, PlannedStep } from '../../../workers/service/contract.ts
 import type { Permission, Task } from '../../../workers/core/model/presentation/lesson.ts';
 import type { Parameter } from '../../../workers/core/model/scenario.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
-import { embedding } from '../../base/preferences/embedding.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { actionsOn } from '../../run/actions/actions.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
@@ -19,6 +18,7 @@ import { Keys } from '../timeline/Transport.tsx';
 import { attemptIn } from './branches.ts';
 import { lessonController } from './controller.ts';
 import { actionName, verdictText, Words } from './Words.tsx';
+import { slidersOf } from '../sliders/declared.ts';
 import '../settings/settings.css';
 
 /** The duration of the playback to a task's goal (ms). */
@@ -35,12 +35,20 @@ export function TaskPanel({ session, task, planned, wasDone }: Props & { readonl
   const hasSolution = task.solution !== undefined || (planned.solution?.length ?? 0) > 0;
   const row = useRef<HTMLDivElement>(null);
   const isShown = useGoalShown(session, done ?? null);
+  const sliders = slidersOf(session.store.getState().info.scenario);
+  const fields = (planned.settings ?? []).filter(({ name }) => !sliders.some(({ setting }) => setting === name));
   return (
     <>
-      {planned.settings?.length ? (
-        <Settings session={session} task={task} planned={planned} onJudged={() => bringIntoView(row.current)} />
+      {fields.length > 0 ? (
+        <Settings
+          session={session}
+          task={task}
+          planned={planned}
+          fields={fields}
+          onJudged={() => bringIntoView(row.current)}
+        />
       ) : null}
-      <div ref={row} className="lessonrow">
+      <div ref={row} className="lessonrow lessontask">
         <Status session={session} task={task} planned={planned} wasDone={wasDone} isShown={isShown} />
         {done ? null : <Tools session={session} allow={task.allow} />}
         {verdict ? (
@@ -53,8 +61,10 @@ export function TaskPanel({ session, task, planned, wasDone }: Props & { readonl
             {text('lesson.show')}
           </button>
         ) : null}
-        {/* An embed has no other controls for seeking to the moment at which the learner wants to act. */}
-        {embedding && !done && actionsIn(task.allow).length > 0 ? <Keys session={session} /> : null}
+        {/* A message can be acted on only while it is under way. */}
+        {!done && actionsIn(task.allow).some((kind) => MESSAGE_ACTIONS.includes(kind)) ? (
+          <Keys session={session} />
+        ) : null}
       </div>
     </>
   );
@@ -111,14 +121,20 @@ const USUAL_ACTIONS: readonly string[] = ['crash', 'restart', 'cut', 'restore', 
 /** Only the inspector has a form for these actions. */
 const INSPECTOR_ACTIONS: readonly string[] = ['request', 'configure', 'set-link'];
 
+const MESSAGE_ACTIONS: readonly string[] = ['drop', 'delay', 'duplicate', 'hold', 'release'];
+
+export function needsInspector(task: Task | undefined): boolean {
+  return task?.allow?.some((each) => each.kind === 'action' && INSPECTOR_ACTIONS.includes(each.action)) ?? false;
+}
+
 function actionsIn(allow: Task['allow']): readonly string[] {
   return allow?.flatMap((each) => (each.kind === 'action' ? [each.action] : [])) ?? USUAL_ACTIONS;
 }
 
-/** In a short embed, buttons and verdicts would appear below the visible area. */
+/** On a short screen, buttons and verdicts would appear below the visible area. */
 const bringIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
-/** The task's allowed actions on the selected node, link or packet, since phones and embeds show no inspector. */
+/** The task's allowed actions on the selected node, link or packet. */
 function Tools({ session, allow }: Pick<Props, 'session'> & { readonly allow: Task['allow'] }): ReactNode {
   const text = useText();
   const frame = useFrame(session);
@@ -132,7 +148,7 @@ function Tools({ session, allow }: Pick<Props, 'session'> & { readonly allow: Ta
     .map(({ id, icon, intervention }) => (
       <button
         key={id}
-        ref={embedding ? bringIntoView : undefined}
+        ref={bringIntoView}
         type="button"
         className="btn primary"
         onClick={() => void session.act(intervention)}
@@ -151,9 +167,6 @@ function toolsText(allow: Task['allow'], text: Translate): string {
     return max === undefined ? actionName(action) : text('lesson.tool-max', { tool: actionName(action), max });
   });
   const ofActions = tools.length > 0 ? [text('lesson.how'), text('lesson.tools', { tools })] : [];
-  if (embedding && actionsIn(allow).some((kind) => INSPECTOR_ACTIONS.includes(kind))) {
-    ofActions.push(text('lesson.how.page'));
-  }
   return [...ofActions, ...(allow.some(({ kind }) => kind === 'code') ? [text('lesson.how.code')] : [])].join(' ');
 }
 
@@ -166,7 +179,10 @@ function limited(parameter: Parameter, allow: readonly Permission[] = []): Param
     : { ...parameter, maximum: Math.min(max, parameter.maximum ?? max) };
 }
 
-function Settings({ session, task, planned, onJudged }: Props & { readonly onJudged: () => void }): ReactNode {
+/** `fields`: the task's settings that have no slider. */
+type SettingsProps = Props & { readonly fields: readonly Parameter[]; readonly onJudged: () => void };
+
+function Settings({ session, task, planned, fields, onJudged }: SettingsProps): ReactNode {
   const text = useText();
   const id = useId();
   const { info, branch, lesson } = useStore(session.store);
@@ -187,7 +203,7 @@ function Settings({ session, task, planned, onJudged }: Props & { readonly onJud
         apply();
       }}
     >
-      {parameters.map((parameter) => (
+      {fields.map((parameter) => (
         <ParameterField
           key={parameter.name}
           shown={describeParameter(info.scenario, limited(parameter, task.allow))}

@@ -139,3 +139,13 @@ export function attemptIn({ store }: Session, home: BranchId, start: TaskStart):
     ...(code !== undefined && code !== algorithmCode(original) && { code }),
   };
 }
+
+export function isEmpty({ interventions, set, code }: Attempt): boolean {
+  return interventions.length === 0 && !set && code === undefined;
+}
+
+/** Whether the current branch is another run than a step's own. */
+export function hasChanges(session: Session, home: BranchId, start: TaskStart): boolean {
+  const attempt = attemptIn(session, home, start);
+  return attempt === null || !isEmpty(attempt);
+}

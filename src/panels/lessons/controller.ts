@@ -14,7 +14,7 @@ import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import { isPlayingLesson, noProgress, type LessonState } from '../../run/state/lesson.ts';
 import type { Session } from '../../run/state/types.ts';
-import { attemptIn, branchWith, findHome, idsIn, isSameAttempt } from './branches.ts';
+import { attemptIn, branchWith, findHome, idsIn, isEmpty, isSameAttempt } from './branches.ts';
 
 /** The duration of the playback between two steps, while the learner reads the new text (ms). */
 const PASSING = 2_400;
@@ -36,6 +36,10 @@ export type ControllerState = {
   readonly isJudging: boolean;
   /** The choice that is marked in the current question, before its answer is shown. */
   readonly picked: number | null;
+  /** The answer to the current question is shown. */
+  readonly isRevealed: boolean;
+  /** The run is on its way to another step, and is not the current step's meanwhile. */
+  readonly isMoving: boolean;
   /** The branch that shows the lesson's own solution, which earns no point. */
   readonly solution: BranchId | null;
   /** The error of the lesson, or of its last command. */
@@ -76,6 +80,8 @@ export class LessonController {
     verdict: null,
     isJudging: false,
     picked: null,
+    isRevealed: false,
+    isMoving: false,
     solution: null,
     problem: null,
   }));
@@ -113,9 +119,20 @@ export class LessonController {
     return this.#whenLoaded((loaded) => this.#show(loaded, step));
   }
 
-  /** Goes one step forward or back, from the step that is current when the queued command runs. */
-  move(by: 1 | -1): Promise<void> {
-    return this.#whenLoaded((loaded) => this.#show(loaded, this.#progress.step + by));
+  /** Shows the answer to the current question, or else goes to the next step. */
+  next(): Promise<void> {
+    return this.#whenLoaded((loaded) => {
+      const { step } = this.#progress;
+      const isAsking = loaded.plan[step]?.answer && !this.store.getState().isRevealed;
+      return isAsking ? this.#reveal(loaded) : this.#show(loaded, step + 1);
+    });
+  }
+
+  /** Hides the answer to the current question, or else goes to the step before. */
+  back(): Promise<void> {
+    return this.#whenLoaded((loaded) =>
+      this.#show(loaded, this.#progress.step - (this.store.getState().isRevealed ? 0 : 1)),
+    );
   }
 
   /** Goes to the beginning of the current task. A point that the task has earned stays. */
@@ -142,16 +159,6 @@ export class LessonController {
   /** Marks a choice of the current question. The choice counts once the answer is shown, or the learner goes on. */
   pick(choice: number): void {
     this.store.setState({ picked: choice });
-  }
-
-  /** Plays on to the answer of the current question. */
-  reveal(choice: number): Promise<void> {
-    return this.#whenLoaded(async (loaded) => {
-      const planned = loaded.plan[this.#progress.step];
-      if (!planned?.answer) return;
-      this.#predict(choice);
-      await this.#turnTo(loaded, planned, planned.answer, true);
-    });
   }
 
   /** Runs the current task again with these settings, keeping the learner's interventions. */
@@ -193,7 +200,8 @@ export class LessonController {
   #enqueue(work: () => Promise<void>): Promise<void> {
     this.#queue = this.#queue.then(work).catch((error: unknown) => {
       // Any other error comes from a closed run or from a crashed worker, which is reported elsewhere.
-      this.store.setState({ problem: error instanceof Refusal ? error.problem : { key: 'open.failed', args: {} } });
+      const problem = error instanceof Refusal ? error.problem : { key: 'open.failed', args: {} };
+      this.store.setState({ problem, isMoving: false });
     });
     return this.#queue;
   }
@@ -224,9 +232,11 @@ export class LessonController {
       const resumes = this.#resumes && state.progress.step < loaded.plan.length;
       this.#resumes = false;
       if (!resumes) await this.#show(loaded, Math.min(state.progress.step, loaded.plan.length - 1));
-      this.store.setState({ loaded });
+      const planned = loaded.plan[this.#progress.step]!;
+      const isRevealed = resumes && planned.answer !== undefined && (info.recorded?.playhead ?? -1) > planned.event;
+      this.store.setState({ loaded, isRevealed });
       if (!resumes) return;
-      this.#noteGiven(store.getState().branch, loaded.plan[state.progress.step]!.interventions);
+      this.#noteGiven(store.getState().branch, planned.interventions);
       if (this.#showsSolution(loaded)) this.store.setState({ solution: store.getState().branch });
       await this.#judge(loaded);
     });
@@ -252,6 +262,14 @@ export class LessonController {
     return { lesson, next, home, plan };
   }
 
+  async #reveal(loaded: LoadedLesson): Promise<void> {
+    const planned = loaded.plan[this.#progress.step]!;
+    const { picked } = this.store.getState();
+    if (picked !== null) this.#predict(picked);
+    this.store.setState({ isRevealed: true });
+    await this.#turnTo(loaded, planned, planned.answer!, true);
+  }
+
   async #show(loaded: LoadedLesson, step: number): Promise<void> {
     const planned = loaded.plan[step];
     if (!planned) return;
@@ -260,11 +278,13 @@ export class LessonController {
     const attempt = this.#attempts.get(step) ?? this.#responseTo(step)?.attempt;
     // Jump to a task instead of playing up to it, or the learner could intervene before the task begins.
     const passes = step === this.#progress.step + 1 && !loaded.lesson.steps[step]?.task;
+    this.store.setState({ isMoving: true });
     if (attempt) await this.#showAttempt(loaded, planned, attempt);
     else await this.#turnTo(loaded, planned, planned, passes);
     this.#session.select(null);
-    this.store.setState({ verdict: null, picked: null, solution: null });
+    this.store.setState({ verdict: null, picked: null, isRevealed: false, solution: null });
     updateProgress(this.#session, { step, ...(step === loaded.plan.length - 1 && { finished: true }) });
+    this.store.setState({ isMoving: false });
     if (attempt) void this.#whenLoaded(() => this.#judge(loaded), false);
   }
 
@@ -316,8 +336,7 @@ export class LessonController {
     const { info, branch } = store.getState();
     const attempt = attemptIn(this.#session, home, planned);
     if (!attempt) return this.store.setState({ verdict: { done: null, why: { key: 'lesson.changed', args: {} } } });
-    const isEmpty = attempt.interventions.length === 0 && !attempt.set && attempt.code === undefined;
-    if (isEmpty && !isAskedFor) return this.store.setState({ verdict: null });
+    if (isEmpty(attempt) && !isAskedFor) return this.store.setState({ verdict: null });
     const verdict = await this.#verdictOn(step, attempt, () =>
       simulator.judgeTask(info.run, home, task, planned, attempt),
     );

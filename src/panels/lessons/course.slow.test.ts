@@ -93,7 +93,10 @@ describe.each(course.map((lesson) => [lesson.id, lesson] as const))('%s', (_id, 
       expect(player.playhead).toEqual({ event: planned.event, time: planned.at.time });
       expect(missingSlots(step, planned)).toEqual([]);
       expect(planned.answer?.correct ?? [0]).toHaveLength(1);
-      if (planned.answer) await controller.reveal(planned.answer.correct[0]!);
+      if (planned.answer) {
+        controller.pick(planned.answer.correct[0]!);
+        await controller.next();
+      }
       if (!step.task) continue;
       const unaided = await simulator.judgeTask(run, home, step.task, planned, { interventions: [] });
       expect({ index, unaided }).toMatchObject({
@@ -183,7 +186,7 @@ describe('a task', () => {
     const controller = lessonController(session);
     await session.act({ kind: 'crash', node: 'S1' });
     const { branch } = session.store.getState();
-    await Promise.all([controller.move(1), controller.move(-1)]);
+    await Promise.all([controller.next(), controller.back()]);
     await settled(session);
     expect(session.store.getState().branch).toBe(branch);
     expect(controller.store.getState().verdict).toMatchObject({

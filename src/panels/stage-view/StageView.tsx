@@ -1,8 +1,7 @@
-import { useEffect, useRef, type ReactNode } from 'react';
+import { use, useEffect, useRef, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { embedding } from '../../base/preferences/embedding.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { useHeight } from '../../base/ui/useMeasured.ts';
 import { useWidth } from '../../base/ui/useWidth.ts';
@@ -19,11 +18,12 @@ import { kinds } from './kinds.ts';
 import { useIsBlank } from './useIsBlank.ts';
 import { originalBranch } from './useOriginal.ts';
 import { DelayWaterfall } from '../follow/DelayWaterfall.tsx';
+import { PresentedContext } from '../shared/presented.ts';
 import './stage-view.css';
 import './views.css';
 
-/** A frame in which the view would leave the network too little height. */
-const LOW = '(max-height: 639px)';
+/** The least height of Present's picture for a network with a view that needs height (px). */
+const PRESENTED_HEIGHT_MIN = 240;
 /** The least height of a phone's stage for a network above a view (px). */
 const SHARED_HEIGHT_MIN = 350;
 
@@ -35,7 +35,9 @@ export function StageView({ session, stageHeight }: Props): ReactNode {
   const spans = useStore(session.store, ({ followedUnit, lessonView, drawer, info }) =>
     (lessonView ?? followedUnit?.view ?? info.scenario.runs) || drawer !== 'closed' ? undefined : followedUnit?.spans,
   );
-  const lacksRoom = [useRuns(session).length > 1, useMedia(PHONE), useShowsParts(session), embedding].some(Boolean);
+  const lacksRoom = [useRuns(session).length > 1, useMedia(PHONE), useShowsParts(session), use(PresentedContext)].some(
+    Boolean,
+  );
   if (!spans?.length || lacksRoom) return <RunView session={session} stageHeight={stageHeight} />;
   return (
     <figure className="stageview" aria-label={text('stage-view.waterfall')}>
@@ -72,15 +74,16 @@ function RunView({ session, stageHeight }: Props): ReactNode {
   const text = useText();
   const scenario = useStore(session.store, ({ info }) => info.scenario);
   const view = useView(session);
-  const hasDrawer = useStore(session.store, ({ drawer }) => drawer !== 'closed' && !embedding);
+  const isPresented = use(PresentedContext);
+  const hasDrawer = useStore(session.store, ({ drawer }) => drawer !== 'closed' && !isPresented);
   const isPhone = useMedia(PHONE);
   const sessions = useRuns(session).map((run) => run.session);
   const isPair = sessions.length > 1;
   // The cards of a system show its loads themselves, and leave room only for a view that the file names.
-  const hasCards = useShowsParts(session) && !scenario.view && !embedding;
+  const hasCards = useShowsParts(session) && !scenario.view;
   const isEnlarged = useStore(session.store, ({ enlarged }) => enlarged && isPhone);
   const prefersNetwork = useStore(session.store, needsNetwork);
-  const isLowFrame = useMedia(LOW) && Boolean(embedding);
+  const isLowFrame = isPresented && (isPair || stageHeight < PRESENTED_HEIGHT_MIN);
   const showsBothRuns = useStore(session.store, (now) => !isPair && showsAnswer(now) && originalBranch(now) !== null);
   // Zeros are a result beside the original run, and the author of a file needs to see a mistyped id.
   const isBlank = useIsBlank(sessions, view) && !showsBothRuns && view !== scenario.view;

@@ -4,6 +4,7 @@ import type { Session } from '../../run/state/types.ts';
 import { fromX, snapTo, type AxisKind, type Span } from './axis.ts';
 import type { PlacedStep } from './KeyStepMarks.tsx';
 import { useWheel } from './useWheel.ts';
+import { pointIn } from '../../base/ui/scale.ts';
 
 /** Within this distance (px), dragging snaps to a mark. */
 const SNAP = 8;
@@ -56,8 +57,7 @@ export function useRailGestures(
     else if (kind === 'events') player.seekEvent(value);
     else player.seekTime(value);
   };
-  const placeOf = (event: PointerEvent<SVGSVGElement>): number =>
-    event.clientX - event.currentTarget.getBoundingClientRect().left;
+  const placeOf = (event: PointerEvent<SVGSVGElement>): number => pointIn(event.currentTarget, event.clientX, 0).x;
   const lift = (event: PointerEvent<SVGSVGElement>): void => {
     const last = fingers.current.delete(event.pointerId) && fingers.current.size === 0;
     if (last && played.current) player.play();

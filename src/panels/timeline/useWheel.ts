@@ -1,3 +1,4 @@
+import { pointIn } from '../../base/ui/scale.ts';
 import { useEffect, useEffectEvent, type RefObject } from 'react';
 
 type WheelActs = {
@@ -16,7 +17,7 @@ export function useWheel(box: RefObject<HTMLElement | null>, { zoom, move, scrol
     if (sideways === 0 && !event.ctrlKey && scrolls?.()) return;
     event.preventDefault();
     if (sideways !== 0) move(sideways);
-    else zoom(2 ** (event.deltaY / 240), event.clientX - (box.current?.getBoundingClientRect().left ?? 0));
+    else zoom(2 ** (event.deltaY / 240), box.current ? pointIn(box.current, event.clientX, 0).x : 0);
   });
   useEffect(() => {
     const element = box.current;

@@ -9,7 +9,7 @@ import { extrasOf, sharedEvent } from '../state/view-state.ts';
 export function pageAddress(hash: string): string {
   const url = new URL(embedding ? location.pathname + hash : hash, location.href);
   // A share link has its own playhead position, so remove the query options that would override it.
-  for (const option of ['paused', 'at']) url.searchParams.delete(option);
+  for (const option of ['paused', 'at', 'present']) url.searchParams.delete(option);
   return url.href;
 }
 

@@ -203,7 +203,7 @@ type QuestionState = {
   /** Nothing has been selected or stepped yet, so only the question is shown, without inspector and pseudocode. */
   readonly asksOnly?: boolean;
   /** The branch to which the scenario's button has led, once it is pressed. */
-  readonly suggestedBranch?: BranchId;
+  readonly suggestedBranch?: BranchId | undefined;
   readonly requestOffers?: RequestOffers;
   /** The user's last choice of a unit to follow. A request from `since` on replaces it. */
   readonly following?:
@@ -265,7 +265,7 @@ type StageState = {
   /** The log entry that this view marks, at each node that has it. */
   readonly markedEntries?: readonly MarkedEntry[];
   /** The user's choice between the network and its view, on a stage too small for both. */
-  readonly showsView?: boolean;
+  readonly showsView?: boolean | undefined;
   /** The view that the lesson's current step names. */
   readonly lessonView?: StageView | undefined;
   /** On a phone: the network view is enlarged, and shows its legend. */
@@ -285,6 +285,8 @@ type PanelState = {
   readonly lesson?: LessonState | null;
   /** The packet filter that the user has typed, and the packets that match it (null while they are not known yet). */
   readonly filter?: { readonly text: string; readonly packets: ReadonlySet<PacketId> | null } | null;
+  /** While an animation is exported: the sentence of its current frame. */
+  readonly exportedCaption?: string | undefined;
   /** The user has reopened the scenario's description. */
   readonly reading?: boolean;
   /** The list of weak spots replaces the answer. */

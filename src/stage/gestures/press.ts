@@ -1,6 +1,7 @@
 /** Classifies a pointer's press as a click, a drag, a long press or a double click. */
 import { isText, isWithin } from '../../base/ui/keys.ts';
 import { distance, type Point } from '../layout/geometry.ts';
+import { pointIn } from '../../base/ui/scale.ts';
 
 /** A gesture that has begun. */
 export type Gesture = {
@@ -35,8 +36,7 @@ export function isMousePan(root: HTMLElement, { button }: MouseEvent): boolean {
 }
 
 export function placeOf(root: HTMLElement, event: Pick<MouseEvent, 'clientX' | 'clientY'>): Point {
-  const frame = root.getBoundingClientRect();
-  return { x: event.clientX - frame.left, y: event.clientY - frame.top };
+  return pointIn(root, event.clientX, event.clientY);
 }
 
 /** A press that moves less than this is a click (px). */

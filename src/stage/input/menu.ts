@@ -14,6 +14,7 @@ import { groupOf } from '../gestures/board.ts';
 import { listBackgroundCommands, listEdits, listFaults } from '../gestures/commands.ts';
 import { printed } from '../../base/ui/keys.ts';
 import { addNode, joinFrom, openNameField } from './edits.ts';
+import { pointInWindow } from '../../base/ui/scale.ts';
 
 /** A menu item, with the links that it would cut, for the preview. */
 type Verb = MenuItem & { readonly cuts?: readonly LinkId[] };
@@ -32,8 +33,7 @@ export function openMenu(context: StageContext, target: Selection | null, at: Po
   const { fixed } = context.session.store.getState().info;
   const menu = menuOf(context, target, place);
   const items = menu.items.filter(({ isIntervention }) => !(fixed && isIntervention));
-  const { left, top } = context.root.getBoundingClientRect();
-  if (items.length > 0) context.showMenu({ ...menu, items, at: { x: place.x + left, y: place.y + top } });
+  if (items.length > 0) context.showMenu({ ...menu, items, at: pointInWindow(context.root, place) });
 }
 
 function menuOf(context: StageContext, target: Selection | null, at: Point): Content {

@@ -1,4 +1,5 @@
 import { boxBetween, type Box } from '../layout/geometry.ts';
+import { pointIn } from '../../base/ui/scale.ts';
 
 const CONTROLS =
   '.tools, .mapkey, .searchkey, .searchstrip, .viewswitch, .chips > :not(dialog), .stagestate > :not(.chips)';
@@ -12,10 +13,10 @@ export function watchControls(
   const stage = parent.parentElement!;
   const controls = (): Element[] => [...stage.querySelectorAll(CONTROLS)];
   const sizes = new ResizeObserver(() => {
-    const { left, top } = drawing.getBoundingClientRect();
     const boxOf = (control: Element): Box => {
       const { x, y, right, bottom } = control.getBoundingClientRect();
-      return boxBetween(x - left, y - top, right - left, bottom - top);
+      const [from, to] = [pointIn(drawing, x, y), pointIn(drawing, right, bottom)];
+      return boxBetween(from.x, from.y, to.x, to.y);
     };
     measured(
       controls()

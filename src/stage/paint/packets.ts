@@ -26,6 +26,7 @@ import { carriedOf, outline } from './glyphs.ts';
 import { isRedundant } from '../scene/version-spread.ts';
 import type { LinkMark, Scene } from '../scene/scene.ts';
 import { getOrInsert } from '../../../workers/core/util/map.ts';
+import { scaleOf } from '../../base/ui/scale.ts';
 
 /** A packet's drawn position, for hit testing. A packet drawn as a bar also has a `tail`. */
 export type PacketPlace = { readonly packet: PacketId; readonly x: number; readonly y: number; readonly tail?: Point };
@@ -100,7 +101,7 @@ export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, r
 
   return {
     resize(width, height) {
-      const ratio = Math.min(2, window.devicePixelRatio || 1);
+      const ratio = Math.min(2, window.devicePixelRatio || 1) * scaleOf(canvas);
       size = { width, height, ratio };
       density?.leave();
       canvas.width = Math.round(width * ratio);

@@ -57,12 +57,20 @@ export function mountViewport(
     else resize();
   });
   sizes.observe(root);
+  // In Present a larger window changes the scale and not the size, and the canvas needs more pixels.
+  const scales = new MutationObserver(() => {
+    packets.resize(arrangement.size.width, arrangement.size.height);
+    painter.redraw();
+  });
+  const scaled = root.closest('[data-scale]');
+  if (scaled) scales.observe(scaled, { attributeFilter: ['data-scale'] });
   return {
     camera,
     resize,
     stop() {
       clearTimeout(later);
       sizes.disconnect();
+      scales.disconnect();
     },
   };
 }

@@ -40,11 +40,13 @@ export async function* lessonShotsOf(session: Session, rate: number): AsyncGener
       await controller.goTo(index);
       yield* passTo(planned, says, done);
       if (!question || !planned.answer) continue;
+      await controller.next();
       const right = question.choices[planned.answer.correct[0] ?? -1];
       yield* passTo(planned.answer, question.explains ?? right?.says ?? says, done);
     }
   } finally {
     // An export must not count as the learner's progress.
+    await controller.goTo(before?.progress.step ?? 0);
     store.setState({ lesson: before ?? null });
     session.switchBranch(branch);
   }

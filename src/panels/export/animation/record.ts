@@ -1,13 +1,11 @@
 /** Encodes shots as a GIF or a video. Frames are not drawn in real time, so a slow machine makes the same file. */
-import { formatInstant } from '../../../base/i18n/format.ts';
-import { currentLanguage } from '../../../base/i18n/text.ts';
 import { download } from '../../../base/ui/download.ts';
 import { importWithRetry } from '../../../base/util/lazy-import.ts';
 import { pendingWork } from '../../../base/util/pending-work.ts';
 import type { Session } from '../../../run/state/types.ts';
-import { pictureOf, type SvgImage } from '../picture.ts';
+import { pictureOfSlide, type SvgImage } from '../picture.ts';
 import type { Encoder } from './encoder.ts';
-import { canvasFor, drawFrame } from './frame.ts';
+import { createCanvas, drawFrame } from './frame.ts';
 import type { Shot } from './shots.ts';
 
 export type Format = 'gif' | 'video';
@@ -20,25 +18,16 @@ async function encoderOf(format: Format, context: CanvasRenderingContext2D): Pro
   return (await importWithRetry(() => import('./video.ts'))).videoEncoder(context);
 }
 
-function pictureNow({ store, player }: Session): SvgImage {
+function pictureNow(): SvgImage {
   // CSS transitions follow the wall clock, not the exported frames.
   for (const animation of document.getAnimations()) {
     if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
   }
-  const { title } = store.getState().info.scenario.text[currentLanguage()];
-  return pictureOf(title, formatInstant(player.playhead.time));
+  return pictureOfSlide();
 }
 
-/** Fixes the stage's height, since the text below it varies from step to step. @returns a function that undoes this */
-function holdStageHeight(): () => void {
-  const stage = document.querySelector<HTMLElement>('.stage')!;
-  stage.style.flex = `0 0 ${stage.offsetHeight}px`;
-  return () => stage.style.removeProperty('flex');
-}
-
-/** The view on the stage follows the playhead by requests of its own, and is drawn in a task after their answers. */
+/** The sentence is drawn in a later task. So is the view on the stage, after the answers to requests of its own. */
 async function whenViewShown(): Promise<void> {
-  if (!document.querySelector('.stageview')) return;
   const isAnswered = (): boolean => pendingWork.getState().answers + pendingWork.getState().modules === 0;
   const wasAnswered = isAnswered();
   await new Promise((resolve) => setTimeout(resolve));
@@ -53,20 +42,20 @@ export async function saveAnimation(
   shots: AsyncIterable<Shot>,
   { format, signal, progress }: Options,
 ): Promise<boolean> {
-  const context = canvasFor(pictureNow(session));
+  const context = createCanvas();
   const encoder = await encoderOf(format, context);
   if (!encoder) return false;
-  const release = holdStageHeight();
   try {
     for await (const { caption, seconds, done } of shots) {
       if (signal.aborted) break;
+      session.store.setState({ exportedCaption: caption });
       await whenViewShown();
-      await drawFrame(context, pictureNow(session), caption);
+      await drawFrame(context, pictureNow());
       await encoder.add(seconds);
       progress(done);
     }
   } finally {
-    release();
+    session.store.setState({ exportedCaption: undefined });
   }
   if (signal.aborted) await encoder.cancel();
   else download(await encoder.finish(), `${session.store.getState().info.scenario.id}.${encoder.extension}`);

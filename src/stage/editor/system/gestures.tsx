@@ -29,6 +29,7 @@ import { findNameProblem, listCards, nameAt, partsBoard } from './parts-board.ts
 import { add, DRAGGED_KIND } from './Palette.tsx';
 import { moveParts } from './positions.ts';
 import { ZOOM_STEP, type Camera } from './useCamera.tsx';
+import { pointInWindow } from '../../../base/ui/scale.ts';
 
 export type Sheet = {
   readonly editing: Editing;
@@ -130,9 +131,8 @@ function surfaceOf(root: HTMLElement, sheet: () => Sheet, show: (menu: OpenMenu)
     return hit ? arrowMenu(editing, hit) : backgroundMenu(editing, { on: findAt(sheet().cards, point).region, point });
   }
   function openMenu(hit: Hit, at: Point): void {
-    const { left, top } = root.getBoundingClientRect();
     if (typeof hit === 'string') board.select(groupOf(board, hit));
-    show({ ...menuOf(hit, unproject(sheet().camera, at)), at: { x: left + at.x, y: top + at.y } });
+    show({ ...menuOf(hit, unproject(sheet().camera, at)), at: pointInWindow(root, at) });
   }
   return {
     root,

@@ -7,6 +7,7 @@ import { useHeight, useMeasured } from '../../../base/ui/useMeasured.ts';
 import { useWidth } from '../../../base/ui/useWidth.ts';
 import { identity, project, unproject, type Transform } from '../../layout/transform.ts';
 import { isMousePan } from '../../gestures/press.ts';
+import { scaleOf } from '../../../base/ui/scale.ts';
 
 export type Camera = Transform & {
   readonly fit: () => void;
@@ -81,12 +82,18 @@ export function useCamera(
           event.type === 'wheel' ||
           (event instanceof MouseEvent ? isMousePan(sheet.current!, event) : !isWithin(event.target, 'button, input')),
       )
-      .on('zoom', ({ transform }: D3ZoomEvent<HTMLElement, unknown>) => choose({ transform, key }));
+      .on('zoom', ({ transform: to }: D3ZoomEvent<HTMLElement, unknown>) => {
+        const scale = scaleOf(sheet.current!);
+        choose({ transform: { k: to.k, x: to.x / scale, y: to.y / scale }, key });
+      });
     const target = select(sheet.current!).call(behaviour).on('dblclick.zoom', null);
     return () => void target.on('.zoom', null);
   }, [sheet, key]);
-  // D3 keeps a transform of its own, from which each gesture starts.
-  useEffect(() => void select(sheet.current).property('__zoom', new ZoomTransform(k, x, y)), [sheet, k, x, y]);
+  // D3 keeps a transform of its own, in pixels of the window, from which each gesture starts.
+  useEffect(() => {
+    const scale = scaleOf(sheet.current!);
+    select(sheet.current).property('__zoom', new ZoomTransform(k, x * scale, y * scale));
+  });
   return {
     k,
     x,

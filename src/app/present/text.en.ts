@@ -1,0 +1,10 @@
+/** Texts of Present. */
+export const texts = {
+  'present.enter': 'Present',
+  'present.leave': 'Leave Present',
+  'present.next': 'Next',
+  'present.back': 'Back',
+  'present.place': 'Step {step} of {steps}',
+  'present.go-to': 'Go to step {step}',
+  'present.full-screen': 'Full screen',
+} as const;
