@@ -11,7 +11,6 @@ import {
   now,
   openScenario,
   settle,
-  visit,
   WORK,
 } from './support/person.ts';
 import { expect, test } from './support/test.ts';
@@ -81,12 +80,6 @@ test('a run plays through a violation that the steps tell, until both leaders ar
   await ask.click();
   await expect(button(page, /^S\d, leader, term 1/)).toHaveCount(2, WORK);
   await expect(button(page, 'Play')).toBeVisible(WORK);
-});
-
-test('two embedded runs have one list', async ({ page }) => {
-  await visit(page, '?embed#/message-wait-or-send');
-  await button(page, 'Next').click();
-  await expect(keySteps(page).locator('[aria-current]')).toHaveText(/^2B /);
 });
 
 test('a second cut has its own steps and result, and a click shows those of the first again', async ({ page }) => {

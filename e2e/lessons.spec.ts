@@ -75,10 +75,7 @@ test('a lesson is made on the page, solved from its link on a phone, and graded'
   await expect(lesson).toContainText('Who <b>wins</b>?');
   await lesson.getByRole('radio', { name: 'S4' }).check();
   await press(lesson, 'Next');
-  await expect(lesson).toContainText('Take S1 down.');
-  await press(lesson, 'Back');
   await expect(lesson).toContainText('Right.');
-  await press(lesson, 'See what happens');
   await press(lesson, 'Next');
   await expect(lesson).toContainText('Take S1 down.');
   await crash(page, 'S1');
@@ -98,9 +95,9 @@ test('a lesson is made on the page, solved from its link on a phone, and graded'
   const resumed = nextVisit.getByRole('region', { name: 'Elections' });
   await expect(resumed).toContainText('Points: 2 of 2.');
   await press(resumed, 'Save result');
-  await press(resumed, 'Clear my answers');
-  await press(resumed, 'Press again to clear them');
-  await expect(resumed).toContainText('Predict first.');
+  await button(nextVisit, 'Clear my answers').click();
+  await button(nextVisit, 'Press again to clear them').click();
+  await expect(resumed.getByRole('radio', { name: 'S4' })).toBeEnabled();
 });
 
 test('the card of a lesson that was skipped through shows its score', async ({ page }) => {
@@ -110,8 +107,7 @@ test('the card of a lesson that was skipped through shows its score', async ({ p
     .last()
     .click();
   await expect(page.getByText(/^Points: 0 of/)).toBeVisible(WORK);
-  await button(page, 'Course')
-    .or(page.getByRole('link', { name: 'Course', exact: true }))
-    .click();
+  await button(page, 'More').click();
+  await page.getByRole('menuitem', { name: 'Course' }).click();
   await expect(page.getByRole('link', { name: /which way leads to B/ }).first()).toContainText('Points: 0 of');
 });

@@ -128,8 +128,14 @@ type TurnProps = {
 /** Without room for both, the view takes the network's place at the key steps, and a button switches between them. */
 function InTurn({ session, isMain, isCramped, children }: TurnProps): ReactNode {
   const text = useText();
-  const isAtStep = useStore(session.store, (now) => now.showsKeyStep === true || now.isPassing === true);
+  const isPresented = use(PresentedContext);
   const { store } = useRuns(session)[0]!.session;
+  // Present lights what a key step names in the network, and keeps the view for the answer and for lessons.
+  const isAtStep = useStore(store, (now) =>
+    isPresented
+      ? now.lessonView !== undefined || (now.showsKeyStep === true && now.keyStep === now.keySteps?.steps.length)
+      : now.showsKeyStep === true || now.isPassing === true,
+  );
   const chosen = useStore(store, (now) => now.showsView);
   const prefersNetwork = useStore(session.store, needsNetwork);
   // Also behind the switch: so small a network has no room for logs beside its nodes.
