@@ -15,7 +15,7 @@ const listControls = (page: Page): Promise<string[]> =>
 /** Texts of four words or more outside the picture, in type below 14 px. */
 const listSmallPrint = (page: Page): Promise<string[]> =>
   page
-    .locator(':is(p, h1, h2, li, figcaption, .viewtitle):not(.unseen, .sheetview *)')
+    .locator(':is(p, h1, h2, .keystep > button, figcaption, .viewtitle):not(.unseen, .sheetview *)')
     .filter({ visible: true, hasText: /(\S+ ){3}\S/ })
     .evaluateAll((all) =>
       all.filter((each) => Number.parseFloat(getComputedStyle(each).fontSize) < 14).map((each) => each.textContent),

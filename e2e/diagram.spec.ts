@@ -408,6 +408,7 @@ test('in Chinese, the rate of failures fits between two cards, and the layer has
   );
   expect(middle!.x).toBeGreaterThan(left!.x + left!.width);
   expect(middle!.x + middle!.width).toBeLessThan(right!.x);
+  await button(page, '详细信息').click();
   await expect(page.getByText(/服务.?第 [\d,]+ 步/)).toBeVisible();
 });
 

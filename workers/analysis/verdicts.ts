@@ -9,7 +9,7 @@ import { headlineSubject } from '../core/kernel/accounts.ts';
 import { protocolsOf } from '../core/kernel/protocols.ts';
 import { parseExpectation } from '../core/model/expectation.ts';
 import type { Scenario } from '../core/model/scenario.ts';
-import type { WrittenWarning } from '../io/scenarios/warnings.ts';
+import type { WrittenWarning } from '../io/scenarios/written-warning.ts';
 
 function listArgs(args: NoteArgs): string {
   return Object.entries(args)

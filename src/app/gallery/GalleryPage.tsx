@@ -6,7 +6,7 @@ import type { Simulator } from '../../../workers/service/contract.ts';
 import { TOUCH, useMedia } from '../../base/ui/useMedia.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { loadAppearances } from '../../base/protocols/appearance.ts';
-import { loadFamilies } from '../../base/protocols/scenarios.ts';
+import { loadFamilies } from '../../base/protocols/load-scenarios.ts';
 import { findScenarios } from '../../base/protocols/search.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';

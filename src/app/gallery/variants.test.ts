@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadFamilies } from '../../base/protocols/scenarios.ts';
+import { loadFamilies } from '../../base/protocols/load-scenarios.ts';
 import { groupVariants } from './variants.ts';
 
 test.for(await loadFamilies())('$id: each scenario stands on one card, and each variant exists', (family) => {

@@ -3,7 +3,7 @@ import type { Family } from '../../../workers/core/model/presentation/family.ts'
 import type { CommandActions } from '../commands/commands.ts';
 import { printed } from '../../base/ui/keys.ts';
 import type { BufferedInput } from '../commands/useTypedAhead.ts';
-import { loadFamilies } from '../../base/protocols/scenarios.ts';
+import { loadFamilies } from '../../base/protocols/load-scenarios.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import type { MenuItem } from '../../base/ui/Menu.tsx';

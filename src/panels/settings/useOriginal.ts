@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { loadScenarios } from '../../base/protocols/scenarios.ts';
+import { loadScenarios } from '../../base/protocols/load-scenarios.ts';
 
 /**
  * The built-in version of the scenario. While that loads, or if there is none, the scenario as it was opened.

@@ -56,7 +56,7 @@ function makeCard(part: string, region: string | null, count: number): Card {
     x: 0,
     y: 0,
     width: Math.max(100, snap(40 + text)),
-    height: count > 1 ? 60 : 40,
+    height: 60,
   };
 }
 

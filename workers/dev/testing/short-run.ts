@@ -5,7 +5,8 @@ import type { NoteArgs } from '../../core/model/event.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import { expandShort } from '../../io/scenarios/short/expand.ts';
-import { warningsOf, writtenWarning } from '../../io/scenarios/warnings.ts';
+import { warningsOf } from '../../io/scenarios/warnings.ts';
+import { writtenWarning } from '../../io/scenarios/written-warning.ts';
 import { registry } from '../../protocols/registry.ts';
 
 export const readYaml = (text: string): Scenario => expandShort(parse(text), registry).scenario;

@@ -4,7 +4,8 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND } from '../../core/model/time.ts';
 import { catalog, registry } from '../../protocols/registry.ts';
 import { asScenario, loadFile } from '../file.ts';
-import { warningsOf, writtenWarning } from '../scenarios/warnings.ts';
+import { warningsOf } from '../scenarios/warnings.ts';
+import { writtenWarning } from '../scenarios/written-warning.ts';
 
 const SECRET = 'hunter2';
 

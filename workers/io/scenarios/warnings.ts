@@ -5,13 +5,12 @@ import { protocolsOf } from '../../core/kernel/protocols.ts';
 import type { ProtocolWarning, Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
-import { filled, type ProblemKey } from '../text/input-error.ts';
+import type { ProblemKey } from '../text/input-error.ts';
 import { sizeWarnings } from './size.ts';
-import { texts as ofScenarios } from '../text/scenario-warnings/text.en.ts';
-import { texts as english } from '../text/text.en.ts';
+import type { texts as ofScenarios } from '../text/scenario-warnings/text.en.ts';
 import { sourceWarnings } from './short/source.ts';
 
-const PREFIX = 'warning.';
+export const PREFIX = 'warning.';
 
 /** `key` names the sentence in `text.en.ts` and `text.zh.ts`. */
 export type Warning = {
@@ -69,12 +68,3 @@ export function warningsOf(scenario: Scenario, registry: Registry): Warning[] {
 
 /** Whether a warning says that the scenario ends too soon. */
 export const isAboutEnd = ({ key }: Warning): boolean => ['warning.late-events', 'warning.late-load'].includes(key);
-
-/** A warning in the command line's JSON. */
-export type WrittenWarning = { readonly code: string; readonly text: string };
-
-export function writtenWarning({ key, args }: Warning): WrittenWarning {
-  const sentences = { ...english, ...ofScenarios };
-  if (!Object.hasOwn(sentences, key)) throw new Error(`There is no text ${key}`);
-  return { code: key.slice(PREFIX.length), text: filled(sentences[key], args) };
-}

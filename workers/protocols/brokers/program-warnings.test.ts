@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { actions, lineOf, scenarioOf } from '../../dev/testing/small.ts';
-import { warningsOf, writtenWarning } from '../../io/scenarios/warnings.ts';
+import { warningsOf } from '../../io/scenarios/warnings.ts';
+import { writtenWarning } from '../../io/scenarios/written-warning.ts';
 import { registry } from '../registry.ts';
 
 function codesOf(protocol: string, nodes: readonly string[], config: JsonObject, carries = [protocol]): string[] {

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { Scenario } from '../../../../workers/core/model/scenario.ts';
 import type { NodeChallenge } from '../../../../workers/service/contract.ts';
 import { useLanguage, useText } from '../../../base/i18n/text.ts';
-import { loadFamilies } from '../../../base/protocols/scenarios.ts';
+import { loadFamilies } from '../../../base/protocols/load-scenarios.ts';
 import { Icon } from '../../../base/ui/icons.tsx';
 import type { MenuItem } from '../../../base/ui/Menu.tsx';
 import { MenuButton } from '../../../base/ui/MenuButton.tsx';

@@ -42,7 +42,7 @@ export function add(
     const regions = at === undefined ? [] : regionsOf(document).includes(at) ? [at] : regionsOfPart(document, at);
     const placed = regions.length > 0 ? inRegions(added, name, regions.slice(0, 1), form) : added;
     const card = nameInRegion(name, at ?? null);
-    if (dropped?.point) editing.pinCards({ [card]: [dropped.point.x - 50, dropped.point.y - 20] });
+    if (dropped?.point) editing.pinCards({ [card]: [dropped.point.x - 50, dropped.point.y - 30] });
     if (!dropped) return connectAsMeant(placed, name, at, kinds);
     if (at === undefined) return placed;
     // No arrow can end at clients, so clients that are dropped on a part call that part.

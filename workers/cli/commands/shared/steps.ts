@@ -9,7 +9,7 @@ import {
 } from '../../../core/model/presentation/steps.ts';
 import type { Violation } from '../../../core/model/invariant.ts';
 import { tableFormats } from '../../../core/util/table-text.ts';
-import type { WrittenWarning } from '../../../io/scenarios/warnings.ts';
+import type { WrittenWarning } from '../../../io/scenarios/written-warning.ts';
 import { shown } from '../../../io/text/input-error.ts';
 import { CommandError, jsonText, table, type Terminal } from '../../system/terminal.ts';
 

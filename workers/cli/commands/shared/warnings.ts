@@ -1,6 +1,7 @@
 import { getHeapStatistics } from 'node:v8';
 import { checkMemory } from '../../../io/scenarios/size.ts';
-import { writtenWarning, type Warning, type WrittenWarning } from '../../../io/scenarios/warnings.ts';
+import type { Warning } from '../../../io/scenarios/warnings.ts';
+import { writtenWarning, type WrittenWarning } from '../../../io/scenarios/written-warning.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { Terminal } from '../../system/terminal.ts';

@@ -2,7 +2,8 @@
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { warningsOf, writtenWarning } from '../../../io/scenarios/warnings.ts';
+import { warningsOf } from '../../../io/scenarios/warnings.ts';
+import { writtenWarning } from '../../../io/scenarios/written-warning.ts';
 import { socketScenario } from '../../../protocols/messaging/scenarios/tcp/build.ts';
 import { tcpDefaults } from '../../../protocols/messaging/tcp/settings.ts';
 import type { Segment } from '../../../protocols/messaging/tcp/state.ts';

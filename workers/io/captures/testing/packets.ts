@@ -5,7 +5,8 @@ import type { Config } from '../../../protocols/messaging/capture/state.ts';
 import { registry } from '../../../protocols/registry.ts';
 import { bytesOfHex } from '../../../wire/kinds/hex.ts';
 import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
-import { warningsOf, writtenWarning } from '../../scenarios/warnings.ts';
+import { warningsOf } from '../../scenarios/warnings.ts';
+import { writtenWarning } from '../../scenarios/written-warning.ts';
 import { readCapture } from '../read.ts';
 import { asPcap } from './files.ts';
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { scenarioForDrawing } from '../../../core/model/sheet.ts';
-import { warningsOf, writtenWarning } from '../../../io/scenarios/warnings.ts';
+import { warningsOf } from '../../../io/scenarios/warnings.ts';
+import { writtenWarning } from '../../../io/scenarios/written-warning.ts';
 import { registry } from '../../registry.ts';
 
 test.each([

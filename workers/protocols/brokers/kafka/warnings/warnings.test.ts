@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { warningsOf, writtenWarning } from '../../../../io/scenarios/warnings.ts';
+import { warningsOf } from '../../../../io/scenarios/warnings.ts';
+import { writtenWarning } from '../../../../io/scenarios/written-warning.ts';
 import type { Scenario } from '../../../../core/model/scenario.ts';
 import type { JsonObject } from '../../../../core/util/json.ts';
 import { registry } from '../../../registry.ts';
