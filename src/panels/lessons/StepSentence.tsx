@@ -53,7 +53,9 @@ function RunChanges({ session, loaded, progress: { step, responses } }: Props): 
   const response = responses.find((each) => each.step === step - 1);
   const attempt = response?.attempt ?? response?.failedAttempt;
   const isLeft = solution && attempt && !isSameAttempt(attempt, { interventions: solution });
-  const own = steps[step]!.task ? [] : (steps[step]!.do ?? []);
+  // The sentences of the course say what their steps do.
+  const isOfCourse = typeof session.store.getState().lesson?.content === 'string';
+  const own = steps[step]!.task || isOfCourse ? [] : (steps[step]!.do ?? []);
   const said = [
     isLeft && solution.length === 0 && text('lesson.changes.original'),
     isLeft &&

@@ -104,7 +104,10 @@ function Message({ slot, ...size }: Grid['cell'] & { readonly slot: Slot }): Rea
   // Dots stand for a range in which some numbers were meant for others.
   const name = from === to ? String(from) : `${from}${count > to - from ? '–' : '…'}${to}`;
   const copies = counts.again! || counts.dropped!;
-  const look = classes(`is-${cell.state}`, { 'is-odd': Boolean(cell.overtaken ?? cell.remark ?? cell.failures) });
+  const look = classes(`is-${cell.state}`, {
+    'is-odd': Boolean(cell.overtaken ?? cell.remark ?? cell.failures),
+    'is-bad': cell.state === 'folded' && Boolean(counts.lost),
+  });
   return (
     <>
       <Box look={look} name={name} label={cell.label} {...size} />

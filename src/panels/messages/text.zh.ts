@@ -8,7 +8,7 @@ export const texts = {
   'messages.role.writes': '写入',
   'messages.role.primary': '主库',
   'messages.role.replica': '副本',
-  'messages.role.down': '已宕机',
+  'messages.role.down': '已停机',
   'messages.state.unsent': '待发送',
   'messages.state.unconfirmed': '尚未确认',
   'messages.state.expected': '此处没有',

@@ -26,6 +26,10 @@ import './views.css';
 const PRESENTED_HEIGHT_MIN = 240;
 /** The least height of a phone's stage for a network above a view (px). */
 const SHARED_HEIGHT_MIN = 350;
+const TALL_SHARED_HEIGHT_MIN = 460;
+
+const leastHeight = ({ isTall }: { readonly isTall?: true }): number =>
+  isTall ? TALL_SHARED_HEIGHT_MIN : SHARED_HEIGHT_MIN;
 
 type Props = { readonly session: Session; readonly stageHeight: number };
 
@@ -92,9 +96,9 @@ function RunView({ session, stageHeight }: Props): ReactNode {
   const { Body, isWide = false } = kind;
   const isAlone = view.alone === true;
   const isMain = isAlone || scenario.topology.nodes.length <= 2;
-  const needsHeight = isWide || isMain || isPair || isPhone;
+  const needsHeight = [isWide, isMain, isPair, isPhone].includes(true);
   const isIrrelevant = prefersNetwork && !isMain && !kind.isGeneral;
-  const fillsPhone = [showsBothRuns, stageHeight < SHARED_HEIGHT_MIN, isIrrelevant].includes(true);
+  const fillsPhone = [showsBothRuns, stageHeight < leastHeight(kind), isIrrelevant].includes(true);
   const isCramped = isAlone || (isLowFrame && needsHeight) || (isPhone && fillsPhone);
   // Above an open drawer there is height only for one network with a view beside it.
   if (hasDrawer && !isPhone && needsHeight && !isAlone) return null;

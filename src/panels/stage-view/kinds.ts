@@ -9,7 +9,11 @@ type Kind = {
   readonly isWide?: true;
   /** The view shows what the nodes hold, which explains any action. The others are chosen for a scenario's question. */
   readonly isGeneral?: true;
+  /** The view needs more than a strip below a phone's network, so on a low stage the two take turns. */
+  readonly isTall?: true;
 };
+
+const Illustrated = lazyComponent(() => import('../illustrations/Illustrated.tsx'), 'Illustrated');
 
 /** The text `stage-view.KIND` names each. */
 export const kinds: Record<StageViewKind, Kind | null> = {
@@ -22,6 +26,11 @@ export const kinds: Record<StageViewKind, Kind | null> = {
   logs: { Body: lazyComponent(() => import('../logs/StageLogs.tsx'), 'StageLogs'), isGeneral: true },
   sequence: { Body: lazyComponent(() => import('./Sequence.tsx'), 'Sequence') },
   ring: { Body: lazyComponent(() => import('./Tables.tsx'), 'NodePanels') },
+  majorities: { Body: Illustrated, isGeneral: true, isTall: true },
+  turns: { Body: Illustrated, isGeneral: true, isTall: true },
+  maps: { Body: Illustrated, isGeneral: true, isTall: true },
+  queues: { Body: Illustrated, isGeneral: true, isTall: true },
+  pseudocode: { Body: lazyComponent(() => import('../pseudocode/StageCode.tsx'), 'StageCode'), isGeneral: true },
   table: { Body: lazyComponent(() => import('./Tables.tsx'), 'NodePanels') },
   steps: { Body: lazyComponent(() => import('./Tables.tsx'), 'StepTable'), isGeneral: true },
   activity: { Body: lazyComponent(() => import('./Timelines.tsx'), 'StageActivity'), isWide: true },

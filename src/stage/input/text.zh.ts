@@ -62,7 +62,7 @@ export const texts = {
   'selection.do.restart': '重启',
   'selection.do.cut-off': '与其余部分断开',
   'selection.do.reconnect': '恢复连接',
-  'selection.do.duplicate': '创建副本',
+  'selection.do.duplicate': '复制',
   'selection.do.copy': '复制',
   'selection.do.paste': '粘贴',
   'selection.do.remove': '移除',

@@ -27,7 +27,7 @@ export const texts = {
   'answer.outcome.unknown': '<b>{outcome}</b> 已被选定，但 <n>{nodes}</n> 始终不知道。',
   'answer.outcome.unlearnt':
     '<b>{outcome}</b> 已被多数派接受，因而已被选定，但没有哪个提议者收齐答复，所以<b>谁也不知道</b>。',
-  'answer.broker.down': '<n>{node}</n> 已宕机，<b>新消息无法投递</b>。',
+  'answer.broker.down': '<n>{node}</n> 已停机，<b>新消息无法投递</b>。',
   'answer.broker.paused': '<n>{node}</n> 已暂停，<b>新消息无法投递</b>。',
   'answer.outcome.duel': '<b>无法达成一致</b>：<n>{nodes}</n> 不断用更大的提案号互相抢占。',
   'answer.outcome.none': '各节点<b>无法达成一致</b>。',

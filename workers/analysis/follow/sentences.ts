@@ -20,7 +20,7 @@ export const wayWords: Tracer['sentences'] = {
   },
   'lost.receiver-down': {
     en: '{node+} {node+:is|are} down, so {message} from {from+} is lost.',
-    zh: '{node+} 已宕机，{from+} 发来的 {message} 丢失。',
+    zh: '{node+} 已停机，{from+} 发来的 {message} 丢失。',
   },
   'lost.sender-down': lost,
   'lost.no-process': lost,

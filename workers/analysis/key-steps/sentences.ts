@@ -109,6 +109,6 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
   ),
   'lost.receiver-down': say(
     '{node} is down, so a packet ({message}) from {from} is lost.',
-    '{node} 已宕机，{from} 发来的数据包（{message}）丢失。',
+    '{node} 已停机，{from} 发来的数据包（{message}）丢失。',
   ),
 };

@@ -30,6 +30,7 @@ const SOLUTIONS: { readonly [lesson: string]: { readonly [step: number]: readonl
     6: Array.from({ length: 18 }, (_, at) => `drop Ack ${at + 1}`),
   },
   'whose-lock': { 4: ['crash B'] },
+  'who-is-listed': { 5: ['crash web3', 'crash web3 midway'] },
 };
 
 async function rehearse(lesson: CourseLesson) {
@@ -128,7 +129,7 @@ test('"for good" takes a lost majority, however late, and also with an election 
 test('a task that is judged at the end is shown where its goal happens', async () => {
   const { scenario, plan, judge } = await rehearse(course.find(({ id }) => id === 'whose-lock')!);
   const { done } = await judge(3, { interventions: plan[3]!.solution! });
-  // The next step of the lesson stands at the expiry of the session.
-  expect(done!.event).toBe(plan[4]!.event);
+  // A later step of the lesson stands at the expiry of the session.
+  expect(done!.event).toBe(plan[5]!.event);
   expect(done!.at.time).toBeLessThan(scenario.horizon);
 });

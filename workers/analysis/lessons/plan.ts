@@ -1,7 +1,13 @@
 /** Plays a lesson once with its tasks' solutions, to find each step's position and the correct answers. */
 import type { FoundMoment, PlannedStep } from '../../core/contract/types.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import { compareAddresses, inOrder, type Address, type AddressedIntervention } from '../../core/model/intervention.ts';
+import {
+  compareAddresses,
+  inOrder,
+  type Address,
+  type AddressedIntervention,
+  type Intervention,
+} from '../../core/model/intervention.ts';
 import type { Lesson, LessonAction, LessonStep, Question, Task } from '../../core/model/presentation/lesson.ts';
 import type { Parameter } from '../../core/model/scenario.ts';
 import type { Pausable } from '../../core/tape/tape.ts';
@@ -80,10 +86,12 @@ class Rehearsal {
     // Acting earlier would invalidate the steps that are already placed.
     if (compareAddresses(at, this.#latest) < 0) throw fileError('lesson.acts-early', { path });
     const { scenario, registry } = this.#run;
-    const added = actions.map((action, index) => ({
+    const resolved: Intervention[] = [];
+    for (const action of actions) resolved.push(resolveAction(action, this.#kernel, resolved));
+    const added = resolved.map((action, index) => ({
       id: `${path}.do[${index}]`,
       at: { ...at, order: at.order + index },
-      do: resolveAction(action, this.#kernel),
+      do: action,
     }));
     this.interventions = inOrder([...this.interventions, ...added]);
     const names = namesOf(scenario, this.interventions, registry);

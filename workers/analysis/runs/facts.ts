@@ -44,9 +44,14 @@ export function underway(world: World, kind: string): PacketInFlight[] {
 }
 
 /** Resolves a lesson's action in the kernel's current state. @throws InputError if no such message is in flight */
-export function resolveAction(action: LessonAction, { world }: Kernel): Intervention {
+export function resolveAction(
+  action: LessonAction,
+  { world }: Kernel,
+  before: readonly Intervention[] = [],
+): Intervention {
   if (action.kind !== 'drop-message') return action;
-  const [flight] = underway(world, action.message);
+  const isDropped = (packet: string): boolean => before.some((each) => each.kind === 'drop' && each.packet === packet);
+  const flight = underway(world, action.message).find(({ packet }) => !isDropped(packet));
   if (!flight) throw fileError('lesson.no-message', { message: shown(action.message) });
   return { kind: 'drop', packet: flight.packet };
 }

@@ -48,6 +48,8 @@ const meanings: { readonly [setting: string]: string } = {
   sessions: 'whether a repeated request is recognised and applied only once',
   loop: 'closed: the next request follows an answer; open: requests come however many are in flight',
   servers: 'how many servers there are',
+  acceptors: 'how many acceptors there are',
+  consumers: 'how many consumers there are',
   clients: 'how many clients there are',
   backoff:
     'longest pause of a proposer after its first refusal; it doubles with each further one (0: it tries again at once)',

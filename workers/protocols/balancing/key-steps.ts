@@ -189,6 +189,28 @@ export const keySteps: FamilySteps = {
         ),
       ],
     },
+    'balance-credits': {
+      steps: [
+        step(
+          'balance.pick',
+          { notes: 3 },
+          'With equal weights, {target*} take turns.',
+          '权重相同，{target*} 依次轮流。',
+        ),
+        step(
+          'balance.queue',
+          { node: 'S2' },
+          '{node} is still busy when its next request comes.',
+          '下一个请求到了，{node} 还没忙完。',
+        ),
+        step(
+          'balance.queue',
+          { waiting: 4 },
+          'The queue keeps growing: {waiting} requests wait at {node}.',
+          '队列越来越长，{node} 有 {waiting} 个请求在排队。',
+        ),
+      ],
+    },
     'balance-weighted': {
       steps: [
         inA(

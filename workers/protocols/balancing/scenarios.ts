@@ -5,6 +5,7 @@ import { autoscaling } from './scenarios/autoscaling.ts';
 import { balance } from './scenarios/balance.ts';
 import { blackHole } from './scenarios/black-hole.ts';
 import { closedLoop } from './scenarios/closed-loop.ts';
+import { credits } from './scenarios/credits.ts';
 import { healthFlapping } from './scenarios/health-flapping.ts';
 import { herd } from './scenarios/herd.ts';
 import { losingAServer } from './scenarios/losing-a-server.ts';
@@ -23,6 +24,7 @@ export const balancingScenarios: readonly Scenario[] = [
   roundRobin,
   plainOrWeighted,
   weighted,
+  credits,
   unequal,
   twoChoices,
   closedLoop,

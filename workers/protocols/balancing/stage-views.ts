@@ -9,6 +9,7 @@ export const stageViews: FamilyViews = {
     'balance-black-hole': { kind: 'chart', id: 'shares' },
     'balance-autoscaling': { kind: 'chart', id: 'pool' },
     'balance-health-flapping': { kind: 'chart', id: 'throughput', mark: 'dropped' },
+    'balance-credits': { kind: 'turns', alone: true },
     'balance-herd': { kind: 'chart', id: 'waiting' },
     'balance-weighted': { kind: 'chart', id: 'waiting', mark: 'S1' },
     'balance-slow-start': { kind: 'chart', id: 'waiting', mark: 'S2' },

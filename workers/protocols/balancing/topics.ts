@@ -10,7 +10,7 @@ export const topics: readonly Topic[] = [
   {
     name: { en: 'Weighted round-robin', zh: '加权轮询' },
     aliases: 'WRR, smooth weighted round-robin, SWRR, weights, IPVS, LVS, 平滑加权轮询, 权重',
-    scenarios: ['balance-plain-or-weighted', 'balance-weighted'],
+    scenarios: ['balance-plain-or-weighted', 'balance-weighted', 'balance-credits'],
     listed: true,
   },
   {
@@ -75,7 +75,14 @@ export const topics: readonly Topic[] = [
 
 export const variants = [
   ['balance-unequal', 'balance-two-choices', 'balance-herd', 'balance-closed-loop'],
-  ['balance-round-robin', 'balance-plain-or-weighted', 'balance-weighted', 'balance-turns', 'balance'],
+  [
+    'balance-round-robin',
+    'balance-plain-or-weighted',
+    'balance-weighted',
+    'balance-credits',
+    'balance-turns',
+    'balance',
+  ],
   ['balance-losing-a-server'],
   ['balance-retry-storm', 'balance-black-hole', 'balance-health-flapping'],
   ['balance-autoscaling', 'balance-slow-start'],

@@ -6,6 +6,7 @@ const partitions = { kind: 'chart', id: 'offsets' } as const;
 export const stageViews: FamilyViews = {
   defaults: { kafka: messages, rabbitmq: messages, mqtt: messages, zeromq: messages },
   named: {
+    'broker-work-queue': { kind: 'queues' },
     'broker-poison': { ...messages, mark: 4 },
     'broker-expiry': { ...messages, mark: 6 },
     'broker-rabbitmq-rpc': { ...messages, id: 'caller', mark: 3 },
@@ -18,7 +19,7 @@ export const stageViews: FamilyViews = {
     'broker-rebalance': { kind: 'chart', id: 'assigned', mark: 'c1' },
     'broker-static-membership': { kind: 'chart', id: 'assigned', mark: 'c2' },
     'broker-consumer-protocol': { kind: 'chart', id: 'assigned', mark: 'c3' },
-    'broker-partitions': { ...partitions, mark: 'ada' },
+    'broker-partitions': { kind: 'queues', mark: 'ada' },
     'broker-controllers': partitions,
     'broker-kafka-rolling-restart': partitions,
     'broker-replay': partitions,

@@ -89,6 +89,16 @@ export const keySteps: FamilySteps = {
     ),
   },
   named: completeSteps({
+    'paxos-majority': {
+      stepsBefore: ['paxos.prepare', 'paxos.accept', 'paxos.promise-accepted', 'paxos.adopt', 'paxos.chosen'],
+      steps: [
+        step('paxos.ask', { node: 'P1' }),
+        step('paxos.accept', { value: 'X' }),
+        step('paxos.promise', { from: 'P2' }),
+        step('paxos.ask', { node: 'P2' }),
+        step('paxos.accept', { value: 'Y' }),
+      ],
+    },
     'paxos-round': {
       stepsBefore: [
         'paxos.prepare',

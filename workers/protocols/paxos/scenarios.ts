@@ -1,6 +1,7 @@
 import type { Family } from '../../core/model/presentation/family.ts';
 import { topics, variants } from './topics.ts';
 import { count } from './scenarios/count.ts';
+import { majority } from './scenarios/majority.ts';
 import { forgetful, learner } from './scenarios/memory.ts';
 import { besideRaft, chaos, failover, gap, multi } from './scenarios/multi.ts';
 import { round } from './scenarios/round.ts';
@@ -16,6 +17,7 @@ export const family: Family = {
   question: { en: 'How do several proposers agree on one value?', zh: '几方同时提议，怎样只定下一个值？' },
   scenarios: [
     round,
+    majority,
     twoProposersNoDecision,
     backOff,
     distinguished,

@@ -24,6 +24,11 @@ export const topics: readonly Topic[] = [
     listed: true,
   },
   {
+    name: { en: 'Majority', zh: '多数派' },
+    aliases: 'two majorities, quorum intersection, overlapping quorums, 过半, 过半数, 多数派相交',
+    scenarios: ['paxos-majority'],
+  },
+  {
     name: { en: 'Livelock', zh: '活锁' },
     aliases: 'duelling proposers, dueling proposers, FLP',
     scenarios: ['paxos-two-proposers', 'paxos-back-off'],
@@ -31,7 +36,7 @@ export const topics: readonly Topic[] = [
 ];
 
 export const variants = [
-  ['paxos-round', 'paxos-memory', 'paxos-learner', 'paxos-count'],
+  ['paxos-round', 'paxos-majority', 'paxos-memory', 'paxos-learner', 'paxos-count'],
   ['paxos-two-proposers', 'paxos-back-off', 'paxos-distinguished'],
   ['paxos-multi', 'paxos-gap', 'paxos-failover', 'paxos-beside-raft', 'paxos-chaos'],
   ['paxos-view-change', 'paxos-amnesia', 'paxos-view-chaos'],

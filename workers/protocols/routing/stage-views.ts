@@ -9,7 +9,7 @@ export const stageViews: FamilyViews = {
   },
   named: {
     'routing-textbook': { kind: 'steps', mark: '(z)' },
-    'routing-two-ways': { kind: 'table', id: 'forwarding', nodes: ['A'], mark: 'B' },
+    'routing-two-ways': { kind: 'maps', mark: 'B' },
     'routing-ring': { kind: 'sequence' },
     'routing-arpanet-1969': { kind: 'delays' },
     'routing-two-cuts': { kind: 'timeline', id: 'probes' },

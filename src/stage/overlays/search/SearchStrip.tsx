@@ -23,7 +23,7 @@ export function SearchStrip({ session }: { readonly session: Session }): ReactNo
         const nodes = search.nodes.filter((node) => node.standing === standing && !down.has(node.node));
         if (nodes.length === 0) return null;
         return (
-          <section key={standing}>
+          <section key={standing} data-standing={standing}>
             <h3>
               {text(`search.${standing}`)} {standing === 'unfound' ? null : <em>{text(`search.${standing}.order`)}</em>}
             </h3>

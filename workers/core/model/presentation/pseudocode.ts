@@ -20,6 +20,8 @@ export type CodeLine = {
    * the usual explanation (translation key `<key>.why`).
    */
   readonly steps?: string;
+  /** The listing's formula with the note's slots. A slot without a value stands for infinity. */
+  readonly worked?: string;
   /** A condition for showing this line, like that of a listing. */
   readonly when?: JsonObject;
 };
@@ -27,6 +29,8 @@ export type CodeLine = {
 /** One procedure or role of an algorithm. */
 export type Listing = {
   readonly title: InEachLanguage;
+  /** The rule at its core, which the view on the stage shows above it. */
+  readonly formula?: string;
   /**
    * A condition for showing this listing: each named setting, or argument of the latest note, must have the given
    * value.

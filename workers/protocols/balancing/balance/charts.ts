@@ -7,6 +7,7 @@ import { flowCharts } from './charts/flow.ts';
 import { latencyChart } from './charts/latency.ts';
 import { poolCharts } from './charts/pool.ts';
 import { overloadWarnings, sharesChart, waitingChart } from './charts/servers.ts';
+import { turns } from './charts/turns.ts';
 
 export const balanceCharts: readonly ChartFold[] = [
   waitingChart,
@@ -15,4 +16,5 @@ export const balanceCharts: readonly ChartFold[] = [
   sharesChart,
   flowCharts,
   overloadWarnings,
+  turns,
 ];

@@ -72,6 +72,7 @@ export const notes = {
 
 type SlotTypes = Record<'limit' | 'ready' | 'requests' | 'retries' | 'server' | 'took' | 'waiting', number> &
   Record<'key' | 'policy' | 'target', string> & {
+    arithmetic: readonly string[];
     to: string;
     from: string;
     'balance.scale': Record<'from' | 'to', number>;

@@ -317,6 +317,10 @@ export const texts = {
   'balance.tab.latency': 'Delay',
   'balance.tab.waiting': 'Queues',
   'balance.tab.shares': 'Shares',
+  'balance.turns.credit': 'credit + weight',
+  'balance.turns.pays': '{node} has most, and pays the sum of the weights: {sum}',
+  'balance.turns.rule': '{sum}',
+  'balance.turns.out': 'left out',
 } as const satisfies Captions<'balance'>;
 
 declare module '../../../core/model/presentation/texts.ts' {

@@ -294,4 +294,8 @@ export const texts = {
   'balance.tab.latency': '时延',
   'balance.tab.waiting': '队列',
   'balance.tab.shares': '占比',
+  'balance.turns.credit': '当前值 + 权重',
+  'balance.turns.pays': '{node} 最大，被选中后减去权重之和：{sum}',
+  'balance.turns.rule': '{sum}',
+  'balance.turns.out': '已摘除',
 } as const satisfies Translation<typeof english>;

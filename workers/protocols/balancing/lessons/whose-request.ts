@@ -1,5 +1,5 @@
 import type { CourseLesson } from '../../../core/model/presentation/lesson.ts';
-import { MILLISECOND } from '../../../core/model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 /** An introductory lesson on load balancing: round-robin with health checks. */
 export const whoseRequest: CourseLesson = {
@@ -8,36 +8,32 @@ export const whoseRequest: CourseLesson = {
   title: { en: 'Round-robin: who gets the next request?', zh: '轮询：下一个请求给谁？' },
   steps: [
     {
-      when: {
-        time: 200 * MILLISECOND,
-        note: 'balance.arrive',
-        after: 12 * MILLISECOND,
-        facts: [{ kind: 'underway', message: 'Request' }],
-      },
+      when: { note: 'balance.arrive', after: 12 * MILLISECOND },
+      view: { kind: 'turns', alone: true },
       says: {
-        en: 'Round-robin is the simplest way to share work among servers. The client {client} sends a request. It knows only {to}, the load balancer, which stands in front of the servers.',
-        zh: '轮询是把工作分给多台服务器的最简单的办法。客户端 {client} 发出一个请求。它只认识 {to}：挡在服务器前面的负载均衡器。',
+        en: 'Round-robin shares work: the balancer {to} numbers its servers, and keeps a pointer i.',
+        zh: '轮询用来分担请求：负载均衡器 {to} 给服务器编号，并记着一个指针 i。',
       },
     },
     {
       when: { note: 'balance.pick', after: 3 * MILLISECOND },
       says: {
-        en: 'Any of three servers could handle the request. {node} gives it to {target}.',
-        zh: '三台服务器都能处理。{node} 把它交给 {target}。',
+        en: 'The first request goes to the first server, {target}.',
+        zh: '第一个请求交给第一台服务器 {target}。',
       },
     },
     {
-      when: { note: 'balance.done' },
+      when: { note: 'balance.pick', after: 3 * MILLISECOND },
       says: {
-        en: '{client} has its answer. It does not need to know which server handled the request.',
-        zh: '{client} 得到了应答。它不需要知道请求是哪台服务器处理的。',
+        en: 'For each request the pointer moves on by one, now to {target}.',
+        zh: '每来一个请求，指针就后移一位，现在指向 {target}。',
       },
     },
     {
       when: { note: 'balance.pick', slots: { target: 'S3' }, after: 3 * MILLISECOND },
       says: {
-        en: 'The next request goes to the next server, {target}. Who gets the one after that?',
-        zh: '下一个请求给了下一台服务器 {target}。再下一个给谁？',
+        en: 'The pointer has reached the last server, {target}: who gets the next request?',
+        zh: '指针已经指向最后一台 {target}：下一个请求给谁？',
       },
       question: {
         choices: [
@@ -47,19 +43,20 @@ export const whoseRequest: CourseLesson = {
         ],
         reveal: { note: 'balance.pick', after: 3 * MILLISECOND },
         explains: {
-          en: 'After the last server, the balancer starts again with the first.',
-          zh: '轮到最后一台之后，再从第一台开始。',
+          en: 'The remainder of the division brings the pointer back to the first server.',
+          zh: '取余之后，指针又回到了第一台服务器。',
         },
       },
     },
     {
       says: {
-        en: 'Round-robin never looks at how busy a server is. The balancer only sends each server a health check now and then: a small request that shows whether the server is alive.',
-        zh: '轮询从不关心服务器忙不忙。负载均衡器只是定期做“健康检查”：给每台服务器发一个小请求，看它是否还活着。',
+        en: 'Each server gets the same number of requests, as long as it answers the health checks.',
+        zh: '只要服务器能通过健康检查，每台分到的请求就一样多。',
       },
     },
     {
-      says: { en: 'Make the balancer take S2 out of the rotation.', zh: '想办法让负载均衡器不再把请求分给 S2。' },
+      view: { kind: 'network' },
+      says: { en: 'Make the balancer leave S2 out.', zh: '想办法让负载均衡器摘除 S2。' },
       do: [{ kind: 'crash', node: 'S2' }],
       task: {
         goal: [{ kind: 'notes', note: 'balance.down', slots: { target: 'S2' }, from: 1 }],
@@ -76,24 +73,19 @@ export const whoseRequest: CourseLesson = {
       },
     },
     {
-      when: { note: 'balance.pick', slots: { target: 'S2' }, after: 3 * MILLISECOND },
+      when: { note: 'balance.pick', slots: { request: 11 }, after: 3 * MILLISECOND },
+      do: [{ kind: 'configure', process: 'balance', node: 'S3', set: { speeds: [1, 1, 0.1] } }],
+      view: { kind: 'turns', alone: true },
       says: {
-        en: '{target} has crashed, but {node} has not noticed, and sends it the next request. That request will get no answer.',
-        zh: '{target} 崩溃了，{node} 却还没发现，照样把请求发给它。这个请求得不到应答。',
+        en: 'S2 has missed its health checks, so the pointer skips it; now we slow S3 down.',
+        zh: 'S2 没有通过健康检查，指针便跳过它；现在我们再让 S3 变慢。',
       },
     },
     {
-      when: { note: 'balance.down', slots: { target: 'S2' } },
+      when: { time: 6 * SECOND },
       says: {
-        en: '{target} has missed {failures} health checks in a row, so it gets no more requests.',
-        zh: '{target} 连续 {failures} 次没有通过健康检查，不再分到请求。',
-      },
-    },
-    {
-      when: { note: 'balance.pick', slots: { target: 'S3' }, after: 3 * MILLISECOND },
-      says: {
-        en: 'Now the other two take turns. In short: round-robin gives each server the same number of requests. Health checks remove a dead server, but requests that reach it before then fail.',
-        zh: '现在由另外两台轮流。小结：轮询给每台服务器同样多的请求；健康检查能摘除坏掉的服务器，但在那之前分给它的请求都会失败。',
+        en: 'In short: round-robin never looks at the load, so a queue grows at a slow server.',
+        zh: '小结：轮询从不看服务器忙不忙，所以慢的服务器前会排起长队。',
       },
     },
   ],

@@ -21,7 +21,7 @@ import type { Partition } from './state.ts';
 /** The number of a log's newest records whose keys are listed. */
 const NEWEST = 32;
 
-function consumersOf(worldView: WorldView, name: string) {
+export function consumersOf(worldView: WorldView, name: string) {
   return worldView.nodes.flatMap((node) => {
     const state = stateOf(kafka, worldView, node);
     const reading = state && 'consumes' in state && state.consumes?.reading.find((each) => each.partition === name);
@@ -29,21 +29,27 @@ function consumersOf(worldView: WorldView, name: string) {
   });
 }
 
-/**
- * The log of each partition as its leader has it (without one, as another replica does), and the offsets that groups
- * have committed.
- */
+/** The log of each partition as its leader has it; without one, as another replica does. */
+export function partitionLogs(worldView: WorldView) {
+  const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
+  const names = new Set(brokers.flatMap(({ replicas }) => tableKeys(replicas)).filter((name) => !isInternal(name)));
+  return [...names]
+    .toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1))
+    .map((name) => {
+      const holders = brokers.filter(({ replicas }) => tableGet(replicas, name));
+      const serving = holders.filter(isRegistered);
+      const leader = leaderAmong(serving, name);
+      const holder = leader ?? holders[0]!;
+      return { name, serving, leader, holder, log: tableGet(holder.replicas, name)!.log };
+    });
+}
+
+/** The logs with the offsets that groups have committed. */
 function offsetsOf(worldView: WorldView): Chart {
   const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
   const readers = [...new Set(brokers.flatMap(({ groups }) => tableKeys(groups)))].toSorted();
-  const names = new Set(brokers.flatMap(({ replicas }) => tableKeys(replicas)).filter((name) => !isInternal(name)));
   const lags = lagsIn(worldView);
-  const logs = [...names].map((name) => {
-    const holders = brokers.filter(({ replicas }) => tableGet(replicas, name));
-    const serving = holders.filter(isRegistered);
-    const leader = leaderAmong(serving, name);
-    const holder = leader ?? holders[0]!;
-    const { log } = tableGet(holder.replicas, name)!;
+  const logs = partitionLogs(worldView).map(({ name, serving, leader, holder, log }) => {
     const { replicas = [], isr } = tableGet(holder.metadata.partitions, name) ?? {};
     const isInSync = (node: string) => isr?.includes(node) && serving.some(({ id }) => id === node);
     const followers = replicas.filter((node) => node !== leader?.id);
@@ -67,7 +73,7 @@ function offsetsOf(worldView: WorldView): Chart {
     title: { key: 'kafka.chart.offsets' },
     readers,
     ...(!lags && { isIncomplete: true }),
-    logs: logs.toSorted((a, b) => a.name.length - b.name.length || (a.name < b.name ? -1 : 1)),
+    logs,
   };
 }
 

@@ -8,6 +8,7 @@ import { assignedPartitions, kafkaLag, leaderless, logEnds, underReplicated } fr
 import { consumerLag, kafkaInvariants, lagOfGroup } from './checks.ts';
 import { kafkaHoldings } from './holdings.ts';
 import { kafkaView } from './panels.ts';
+import { partitionRows } from './partitions.ts';
 import { kafka } from './protocol.ts';
 import { kafkaRequests, kafkaSettings } from './settings.ts';
 import { surpriseMetrics, surpriseWarnings } from './surprises.ts';
@@ -39,6 +40,7 @@ export const kafkaDefinition = defineEntry({
     accounts.messages,
     assignedPartitions,
     logEnds,
+    partitionRows,
   ],
   headline: accounts.headline,
   keyMetric: 'consumerLag',

@@ -5,34 +5,35 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 export const crashedWorker: CourseLesson = {
   id: 'crashed-worker',
   scenario: 'broker-work-queue',
-  title: { en: 'RabbitMQ: what if a worker crashes?', zh: 'RabbitMQ：工作进程崩溃了怎么办？' },
+  title: { en: 'RabbitMQ: what if a worker crashes?', zh: 'RabbitMQ：消费者崩溃了怎么办？' },
   steps: [
     {
+      view: { kind: 'queues', alone: true },
       when: { note: 'broker.store' },
       says: {
-        en: 'RabbitMQ is a broker: a server that keeps messages in queues until somebody has handled them. The shop puts its jobs into one queue, which the workers w1 and w2 share.',
-        zh: 'RabbitMQ 是消息代理：它把消息存在“队列”里，直到有人处理完。商店把任务放进一个队列，由 w1 和 w2 两个工作进程分担。',
+        en: 'RabbitMQ takes jobs into a queue, and hands them to the workers w1 and w2 in turn.',
+        zh: 'RabbitMQ 把任务收进队列，再轮流投递给消费者 w1 和 w2。',
       },
     },
     {
       when: { note: 'broker.deliver', slots: { number: 3 } },
       says: {
-        en: '{node} gets job {number} while it still works on the first. The prefetch limit says how many unfinished jobs a worker may hold, here three.',
-        zh: '{node} 还在做第一个任务，就收到了任务 {number}。一个工作进程手里最多能有几个未完成的任务，由“预取数”决定，这里是三个。',
+        en: '{node} gets job {number} while it still works on job 1, since it may prefetch three.',
+        zh: '{node} 还在做任务 1，就收到了任务 {number}：它最多可以预取三个。',
       },
     },
     {
       when: { note: 'broker.settle' },
       says: {
-        en: 'w1 has finished job {number} and says so with an acknowledgement. Only now does the broker delete the job.',
-        zh: 'w1 做完任务 {number}，发回“确认”。直到这时，代理才删除这个任务。',
+        en: 'w1 acknowledges job {number}, and only now does the broker delete it.',
+        zh: 'w1 确认任务 {number} 已完成，直到这时队列才删除它。',
       },
     },
     {
       when: { at: { time: 2290 * MILLISECOND, done: 0, order: 0 } },
       says: {
-        en: 'w1 holds three jobs that it has not acknowledged, and is about to crash. What happens to them?',
-        zh: 'w1 手里有三个还没确认的任务，而它马上就要崩溃。这些任务会怎样？',
+        en: 'w1 is about to crash with three unacknowledged jobs: what happens to them?',
+        zh: 'w1 手里有三个未确认的任务，它马上就要崩溃：这些任务会怎样？',
       },
       question: {
         choices: [
@@ -48,13 +49,12 @@ export const crashedWorker: CourseLesson = {
         ],
         reveal: { note: 'broker.deliver', slots: { attempt: 2 } },
         explains: {
-          en: 'The connection of w1 closes, so the broker puts its jobs back into the queue and delivers them again.',
-          zh: 'w1 的连接一断，代理就把这些任务放回队列，重新投递。',
+          en: 'Its connection closes, so the broker puts them back into the queue and delivers them again.',
+          zh: '它的连接一断，这些任务就回到队列，重新投递。',
         },
       },
     },
     {
-      when: { at: { time: 0, done: 0, order: 0 } },
       says: {
         en: 'Find the setting with which the same crash loses jobs.',
         zh: '找出一种设置，让同样的崩溃造成任务丢失。',
@@ -66,14 +66,14 @@ export const crashedWorker: CourseLesson = {
           { kind: 'setting', name: 'no-ack' },
           { kind: 'setting', name: 'confirms' },
         ],
-        solution: { 'no-ack': true },
+        solution: { 'no-ack': true, prefetch: 0 },
       },
     },
     {
       when: { note: 'broker.settle', slots: { number: 9 } },
       says: {
-        en: 'In short: RabbitMQ keeps a message until it is acknowledged, so a crashed worker loses nothing. The price is that a job may be started twice: delivery is “at least once”.',
-        zh: '小结：消息得到确认之前，RabbitMQ 一直替你保管，所以工作进程崩溃也不会丢任务。代价是同一个任务可能被执行两次，这就是“至少一次”投递。',
+        en: 'In short: a job is kept until it is acknowledged, so it is done at least once.',
+        zh: '小结：任务得到确认之前一直保留，所以至少会被处理一次。',
       },
     },
   ],

@@ -12,6 +12,7 @@ import { rabbitmq } from './protocol.ts';
 import { rabbitmqRequests, rabbitmqSettings } from './settings.ts';
 import type { Config, State } from './state.ts';
 import { rabbitmqWarnings } from './warnings/warnings.ts';
+import { whereabouts } from './whereabouts.ts';
 import { overRaft, overTcp } from '../../shared/layers/lower-layers.ts';
 import { rabbitmqResult } from './result.ts';
 import { rabbitmqConditions } from './conditions.ts';
@@ -33,7 +34,7 @@ export const rabbitmqDefinition = defineEntry({
   requests: rabbitmqRequests,
   invariants: [...rabbitmqInvariants, invariant],
   metrics,
-  charts: [deliveries, warnings, publishedRate, handledRate, messages],
+  charts: [deliveries, warnings, publishedRate, handledRate, messages, whereabouts],
   headline: { ...headline, isUnread: hasNoConsumer },
   keyMetric: 'messagesStored',
   backlog: queueLength,

@@ -193,4 +193,9 @@ export const texts = {
   'setting.acknowledge.after-publish.short': 'acknowledges at once',
   'setting.acknowledge.after-publish': 'after publishing',
   'setting.acknowledge.after-confirm': 'after the confirm',
+  'rabbitmq.row.ready': 'In the queue “{name}”',
+  'rabbitmq.row.unacknowledged': 'At {node}, kept until its ack',
+  'rabbitmq.row.unkept': 'At {node}, no copy kept',
+  'rabbitmq.row.done': 'Finished and deleted',
+  'rabbitmq.row.lost': 'Lost: {count}',
 } as const satisfies Captions<'rabbitmq'>;

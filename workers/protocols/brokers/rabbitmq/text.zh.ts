@@ -176,4 +176,9 @@ export const texts = {
   'setting.acknowledge.after-publish.short': '发布后即确认',
   'setting.acknowledge.after-publish': '发布之后',
   'setting.acknowledge.after-confirm': '收到发布确认之后',
+  'rabbitmq.row.ready': '在队列 {name} 里等待',
+  'rabbitmq.row.unacknowledged': '在 {node}，确认前仍保留',
+  'rabbitmq.row.unkept': '在 {node}，队列不再保留',
+  'rabbitmq.row.done': '已完成，已删除',
+  'rabbitmq.row.lost': '丢失 {count} 条',
 } as const satisfies Translation<typeof english>;

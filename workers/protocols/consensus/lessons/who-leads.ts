@@ -8,24 +8,25 @@ export const whoLeads: CourseLesson = {
   title: { en: 'Raft: who leads now?', zh: 'Raft：现在谁说了算？' },
   steps: [
     {
+      view: { kind: 'network' },
       when: { note: 'raft.start', slots: { node: 'S5' }, after: 120 * MILLISECOND },
       says: {
-        en: 'Raft lets servers agree although some may fail. One of them, the leader, decides for all. These five have no leader yet. Each waits a random time; its ring shows how much is left.',
-        zh: 'Raft 让一组服务器在部分成员出故障时仍能达成一致：由其中一台“领导者”替大家做决定。这五台还没有领导者，各自随机等待一段时间，圆环表示还要等多久。',
+        en: 'Raft needs a leader: each server waits a random time, which its ring counts down.',
+        zh: 'Raft 需要一个领导者：每台服务器随机等待一段时间，圆环表示还要等多久。',
       },
     },
     {
       when: { note: 'raft.election', after: 3 * MILLISECOND },
       says: {
-        en: 'The timer of {node} runs out first. It becomes a candidate: it asks the others for their votes. Each election has a number, its term; this is term {term}.',
-        zh: '{node} 的定时器最先到期。它成为“候选者”，请其他服务器投票。每次选举都有一个编号，叫“任期”，这次是任期 {term}。',
+        en: 'The timer of {node} runs out first, so it asks for votes as the candidate of term {term}.',
+        zh: '{node} 的定时器最先到期，于是它成为任期 {term} 的候选者，请求投票。',
       },
     },
     {
       when: { note: 'raft.vote', after: 3 * MILLISECOND },
       says: {
-        en: '{node} votes for {for}. Each server has one vote per term. How many votes does {for} need, counting its own?',
-        zh: '{node} 把票投给了 {for}。每台服务器每个任期只有一票。算上自己的那一票，{for} 要几票才能当选？',
+        en: 'Each server has one vote per term: how many does {for} need, counting its own?',
+        zh: '每台服务器每个任期只有一票：算上自己的，{for} 要几票才能当选？',
       },
       question: {
         choices: [
@@ -38,16 +39,17 @@ export const whoLeads: CourseLesson = {
       },
     },
     {
+      view: { kind: 'majorities' },
       says: {
-        en: '{node} has {count} of {servers} votes, and leads. Two majorities always share a server, and that server votes only once. So no term has two leaders.',
-        zh: '{node} 得到 {servers} 票中的 {count} 票，成为领导者。任意两个多数派都有共同的成员，而它只能投一票，所以一个任期不会有两个领导者。',
+        en: 'Two majorities would share a server, which votes only once, so a term has one leader at most.',
+        zh: '两个多数派必有共同的服务器，而它只能投一票，所以一个任期最多一个领导者。',
       },
     },
     {
       when: { note: 'raft.heartbeat-sent', after: 3 * MILLISECOND },
       says: {
-        en: '{node} keeps sending heartbeats: messages that say “I am still here”. Each one restarts the timer of the server that gets it.',
-        zh: '{node} 不断发送“心跳”，告诉大家自己还在。收到心跳的服务器重新开始计时。',
+        en: '{node} keeps sending heartbeats, and each restarts the timer of the server that gets it.',
+        zh: '{node} 不断发送心跳，收到心跳的服务器重新开始计时。',
       },
     },
     {
@@ -70,21 +72,21 @@ export const whoLeads: CourseLesson = {
     {
       when: { note: 'raft.election', after: 3 * MILLISECOND },
       says: {
-        en: 'The leader has crashed, and the heartbeats have stopped. The timer of {node} runs out, and it asks for votes in term {term}.',
-        zh: '领导者崩溃，心跳停了。{node} 的定时器到期，在任期 {term} 请求投票。',
+        en: 'The heartbeats have stopped, so the timer of {node} runs out, and term {term} begins.',
+        zh: '心跳停了，{node} 的定时器到期，任期 {term} 开始。',
       },
     },
     {
       when: { note: 'raft.leader' },
       says: {
-        en: '{node} leads now. {count} votes of {servers} are enough, so the cluster survives the crash.',
-        zh: '{node} 成为新的领导者。{servers} 票中有 {count} 票就够了，所以少一台服务器，集群照样工作。',
+        en: '{node} leads now, since {count} votes of {servers} are enough.',
+        zh: '{servers} 票中有 {count} 票就够了，{node} 成为新的领导者。',
       },
     },
     {
       says: {
-        en: 'Leave the cluster without a leader for good, with at most two more crashes.',
-        zh: '最多再让两台服务器崩溃，使集群再也选不出领导者。',
+        en: 'In short: no majority, no leader. Show it for good, with at most two more crashes.',
+        zh: '小结：没有多数派就没有领导者。最多再让两台崩溃，使集群再也选不出领导者。',
       },
       do: [
         { kind: 'crash', node: 'S2' },
@@ -107,13 +109,6 @@ export const whoLeads: CourseLesson = {
           },
         ],
         allow: [{ kind: 'action', action: 'crash', max: 2 }],
-      },
-    },
-    {
-      when: { note: 'raft.election', after: 3 * MILLISECOND },
-      says: {
-        en: '{node} asks for votes, and cannot get three. In short: Raft elects a leader by majority whenever the heartbeats stop. Five servers survive two failures; after a third, they stop rather than disagree.',
-        zh: '{node} 请求投票，却凑不齐三票。小结：心跳一停，Raft 就按多数派选出新的领导者。五台服务器能容忍两台故障；坏到第三台，集群宁可停下，也不会各行其是。',
       },
     },
   ],

@@ -6,6 +6,7 @@ import { stateOf } from '../../shared/folds/access.ts';
 import { nobody, ofServer, runningServers, withServer, type ByServer } from './checks/seen.ts';
 import { commandLabel } from './command.ts';
 import { sliceLog } from './log.ts';
+import { majorities } from './majorities.ts';
 import { raft } from './protocol.ts';
 import type { Disk, State } from './state.ts';
 import { eachNote } from '../../shared/folds/notes.ts';
@@ -78,4 +79,4 @@ export const raftElection: Election = {
   tells: 'term',
 };
 
-export const raftCharts: readonly ChartFold[] = [logs, leadershipCharts(raftElection)];
+export const raftCharts: readonly ChartFold[] = [logs, leadershipCharts(raftElection), majorities];

@@ -459,6 +459,16 @@ export const texts = {
   'invariant.raft.lease-holds.broken':
     '<n>{node}</n> answered a read under its lease from term {term}, although <n>{leader}</n> had been elected in term {newest}.',
 
+  'raft.quorum.holders': 'Entry {index}: at {count} of {all}',
+  'raft.quorum.committed': 'Entry {index}: at {count} of {all}, committed',
+  'raft.quorum.held': 'Before the vote, {count} of {all} had entry {index}',
+  'raft.quorum.voters': '{count} of {all} voted for {node}',
+  'raft.quorum.leader': 'leader of term {term}',
+  'raft.quorum.candidate': 'candidate, term {term}',
+  'raft.quorum.has': 'entry {index}',
+  'raft.quorum.lacks': 'lacks {index}',
+  'raft.quorum.log': 'log: {index}',
+  'raft.quorum.refuses': 'refuses',
   'metric.leaderElections': 'Leaders elected',
   'metric.electionTimeMeanMs': 'Election time (ms)',
   'metric.electionTimeMeanMs.scope': 'mean of wins',

@@ -5,6 +5,7 @@ import { consulBugs, consulInvariants, consulMetrics } from './checks.ts';
 import { consulHeadline } from './headline.ts';
 import { consulView } from './panels.ts';
 import { consul } from './protocol.ts';
+import { registryRows } from './registry.ts';
 import { consulRequests, consulSettings, consulUnsimulated } from './settings.ts';
 import { consulWarnings } from './warnings.ts';
 import { overRaft } from '../../shared/layers/lower-layers.ts';
@@ -20,7 +21,7 @@ export const consulDefinition = defineEntry({
   requests: consulRequests,
   invariants: consulInvariants,
   metrics: consulMetrics,
-  charts: [answerChart, lockChart],
+  charts: [answerChart, lockChart, registryRows],
   headline: consulHeadline,
   keyMetric: 'refusedWithoutLeader',
   result: consulResult,

@@ -1,4 +1,5 @@
 import type { CourseLesson } from '../../../core/model/presentation/lesson.ts';
+import { SECOND } from '../../../core/model/time.ts';
 
 /** The lock without a herd effect, from Hunt et al., "ZooKeeper: wait-free coordination" (2010), section 2.4. */
 export const whoseLock: CourseLesson = {
@@ -9,22 +10,22 @@ export const whoseLock: CourseLesson = {
     {
       when: { note: 'zookeeper.connected' },
       says: {
-        en: 'ZooKeeper keeps small records, the znodes, on the servers S1 to S3. The programs A to D use it for a lock: a right that only one may have at a time. Each first opens a session, which lasts while it keeps in touch.',
-        zh: 'ZooKeeper 在服务器 S1 到 S3 上保存一些叫 znode 的小记录。程序 A 到 D 用它实现“锁”：同一时刻只能有一个程序持有。每个程序先建立“会话”，只要保持联系，会话就一直有效。',
+        en: 'ZooKeeper’s servers S1 to S3 keep a lock for the programs A to D, of which one may hold it.',
+        zh: 'ZooKeeper 的服务器 S1 到 S3 替程序 A 到 D 管理一把锁。',
       },
     },
     {
+      view: { kind: 'queues', alone: true },
       when: { note: 'zookeeper.lock' },
       says: {
-        en: 'To ask for the lock, a program creates a sequential znode: ZooKeeper gives it the next number. The lowest number holds the lock, and that is {node}.',
-        zh: '想要锁，就创建一个“顺序 znode”，由 ZooKeeper 依次编号。编号最小的持有锁，现在是 {node}。',
+        en: 'To ask for the lock, a program creates a numbered znode, and the lowest number holds it.',
+        zh: '想要锁，就创建一个带序号的 znode；序号最小的持有锁。',
       },
     },
     {
-      when: { note: 'zookeeper.wait', slots: { node: 'D' } },
       says: {
-        en: 'B, C and D wait. Each sets a watch: a request to be told when one znode changes. When A deletes its znode to release the lock, how many programs are told?',
-        zh: 'B、C、D 在排队，各自设了一个 watch：某个 znode 一有变化就通知我。A 删除自己的 znode 来释放锁时，会有几个程序收到通知？',
+        en: 'B, C and D will line up behind A: how many of them are woken when A releases the lock?',
+        zh: 'B、C、D 将排在 A 后面：A 释放锁时，它们中有几个会被唤醒？',
       },
       question: {
         choices: [
@@ -34,15 +35,16 @@ export const whoseLock: CourseLesson = {
         ],
         reveal: { note: 'zookeeper.lock' },
         explains: {
-          en: 'Each watches only the znode just before its own. So only {node} wakes up, and takes the lock.',
-          zh: '每个程序只盯着排在自己前面的那个 znode，所以只有 {node} 被唤醒，拿到了锁。',
+          en: 'Each watches only the znode just ahead of its own, so only {node} wakes up.',
+          zh: '每个程序只监视排在自己前面的那个 znode，所以只有 {node} 被唤醒。',
         },
       },
     },
     {
+      view: { kind: 'network' },
       says: {
-        en: 'The znodes are ephemeral: they vanish when their session ends. B holds the lock now. With one crash, make ZooKeeper take it away before B releases it for the first time.',
-        zh: '这些 znode 是“临时”的：会话一结束就消失。现在锁在 B 手里。让一个节点崩溃，使 ZooKeeper 在 B 第一次释放锁之前就把锁收回。',
+        en: 'With one crash, make ZooKeeper take the lock from B before B releases it.',
+        zh: '让一个节点崩溃，使 ZooKeeper 在 B 释放锁之前就把锁收回。',
       },
       do: [{ kind: 'crash', node: 'B' }],
       task: {
@@ -65,17 +67,25 @@ export const whoseLock: CourseLesson = {
       },
     },
     {
+      when: { time: 12 * SECOND },
+      view: { kind: 'queues', alone: true },
+      says: {
+        en: 'B has crashed, and the whole line waits until its session expires.',
+        zh: 'B 崩溃了，整个队伍都得等到它的会话过期。',
+      },
+    },
+    {
       when: { note: 'zookeeper.expired' },
       says: {
-        en: '{client} has been silent for more than {timeout} s, so the leader of the servers now proposes to expire its session. Since its crash, nobody has been able to use the lock.',
-        zh: '{client} 已经超过 {timeout} 秒没有音讯，服务器中的领导者提议让它的会话过期。从它崩溃到现在，谁也用不了这把锁。',
+        en: 'After {timeout} s of silence the session of {client} expires, and its znode will be deleted.',
+        zh: '{client} 沉默了 {timeout} s，会话过期，它的 znode 即将被删除。',
       },
     },
     {
       when: { note: 'zookeeper.lock' },
       says: {
-        en: '{node} has the lock. In short: ZooKeeper’s lock is a queue of ephemeral, sequential znodes. A release wakes one waiter, and a crashed holder loses the lock when its session expires.',
-        zh: '{node} 拿到了锁。小结：ZooKeeper 的锁就是一队临时顺序 znode。释放时只唤醒一个等待者；持有者崩溃后，锁随会话过期而释放。',
+        en: 'In short: a znode ends with its session, so even a crashed holder passes the lock on.',
+        zh: '小结：znode 随会话一起消失，所以持有者即使崩溃，锁也会传给下一个。',
       },
     },
   ],

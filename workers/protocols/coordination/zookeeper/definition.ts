@@ -3,6 +3,7 @@ import { zookeeperBytes } from './bytes.ts';
 import { lockBeliefs, lockChart, valueChart } from './charts.ts';
 import { sessionsExpired, zookeeperBugs, zookeeperInvariants } from './checks.ts';
 import { zookeeperHeadline } from './headline.ts';
+import { lockLine } from './lock-line.ts';
 import { zookeeperView } from './panels.ts';
 import { zookeeper } from './protocol.ts';
 import { zookeeperRequests, zookeeperSettings, zookeeperUnsimulated } from './settings.ts';
@@ -22,7 +23,7 @@ export const zookeeperDefinition = defineEntry({
   requests: zookeeperRequests,
   invariants: zookeeperInvariants,
   metrics: [sessionsExpired],
-  charts: [lockChart, lockBeliefs, valueChart],
+  charts: [lockChart, lockBeliefs, valueChart, lockLine],
   headline: zookeeperHeadline,
   keyMetric: 'sessionsExpired',
   result: zookeeperResult,

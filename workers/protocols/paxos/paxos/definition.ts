@@ -5,6 +5,7 @@ import { stairsChart } from './charts.ts';
 import { paxosInvariants, paxosMetrics } from './checks.ts';
 import { paxosView } from './panels.ts';
 import { paxosHeadline } from './headline.ts';
+import { majorities } from './majorities.ts';
 import { paxos } from './protocol.ts';
 import { paxosPlacement } from './placement.ts';
 import { paxosRequests, paxosSettings } from './settings.ts';
@@ -20,7 +21,7 @@ export const paxosDefinition = defineEntry({
   requests: paxosRequests,
   invariants: paxosInvariants,
   metrics: paxosMetrics,
-  charts: [stairsChart],
+  charts: [stairsChart, majorities],
   bytes: paxosBytes,
   headline: paxosHeadline,
   keyMetric: 'ballots',

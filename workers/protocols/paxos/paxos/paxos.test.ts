@@ -130,6 +130,8 @@ describe('section 2.5', () => {
         refusals: true,
         timeout: 0,
         backoff: 0,
+        quorum: 0,
+        thrifty: false,
         initial: [],
       },
     });

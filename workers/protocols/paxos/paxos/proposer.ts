@@ -4,7 +4,14 @@
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { acceptProposal, persistAcceptor, reportedProposal } from './acceptor.ts';
-import { acceptorsOf, ballotAbove, acceptorMajority, activeProposersOf, type Process } from './roles.ts';
+import {
+  acceptorsAsked,
+  acceptorsOf,
+  ballotAbove,
+  acceptorMajority,
+  activeProposersOf,
+  type Process,
+} from './roles.ts';
 import type { Message, Proposal, ServerState, ProposedValue } from './state.ts';
 
 /** The maximum number of times that the backoff doubles. */
@@ -43,9 +50,10 @@ export function sendPrepare(self: Process, state: ServerState): ServerState {
     majority: acceptorMajority(self),
     acceptors: acceptors.length,
   });
-  sendToOthers(self, acceptors, { kind: 'Prepare', ballot });
+  const asked = acceptorsAsked(self, begun);
+  sendToOthers(self, asked, { kind: 'Prepare', ballot });
   if (self.config.timeout > 0) self.setTimer('timeout', self.config.timeout);
-  if (!acceptors.includes(self.id)) return begun;
+  if (!asked.includes(self.id)) return begun;
   return countPromise(self, begun, self.id, reportedProposal(self, state));
 }
 
@@ -102,7 +110,7 @@ function sendAccept(self: Process, state: ServerState): ServerState {
   const { ballot, promises } = state;
   const newest = highestProposalOf(promises);
   const wish = newest?.wish ?? state.wish!;
-  const acceptors = acceptorsOf(self);
+  const acceptors = acceptorsAsked(self, state);
   const said = {
     node: self.id,
     ballot,
@@ -151,7 +159,7 @@ function countAcceptance(self: Process, state: ServerState, from: NodeId): Serve
     majority,
     by: accepts,
     value: wish.value,
-    ...(self.bug('majority-floor-half') && { form: 'half' }),
+    ...((self.bug('majority-floor-half') || 2 * majority <= acceptorsOf(self).length) && { form: 'half' }),
   });
   sendToOthers(
     self,

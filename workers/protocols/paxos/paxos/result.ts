@@ -1,7 +1,7 @@
 import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { findMissingQuorum } from '../../shared/folds/quorum.ts';
-import { acceptorsOf, proposersOf } from './roles.ts';
+import { acceptorMajority, acceptorsOf, proposersOf } from './roles.ts';
 import type { Config, Disk, State } from './state.ts';
 
 function listUninformed({ running }: RunEnd<State>) {
@@ -19,13 +19,20 @@ export function findCluster(worldView: WorldView) {
   return peers[0] === undefined ? null : { peers, config: worldView.config(peers[0], 'paxos') as Config };
 }
 
+/** How many acceptors choose a value, whatever rule is switched off. */
+export function quorumOf(cluster: NonNullable<ReturnType<typeof findCluster>>): number {
+  return acceptorMajority({ ...cluster, bug: () => false });
+}
+
 /** A value is chosen once a majority has accepted it in one ballot, whether or not anybody knows. */
 function findChosen(worldView: WorldView): string | undefined {
   const cluster = findCluster(worldView);
-  const acceptors = cluster ? acceptorsOf(cluster) : [];
-  const votes = acceptors.flatMap((node) => (worldView.disk(node, 'paxos') as Disk | undefined)?.accepted ?? []);
+  if (!cluster) return undefined;
+  const votes = acceptorsOf(cluster).flatMap(
+    (node) => (worldView.disk(node, 'paxos') as Disk | undefined)?.accepted ?? [],
+  );
   const countVotes = (ballot: number): number => votes.filter((vote) => vote.ballot === ballot).length;
-  return votes.find(({ ballot }) => 2 * countVotes(ballot) > acceptors.length)?.wish.value;
+  return votes.find(({ ballot }) => countVotes(ballot) >= quorumOf(cluster))?.wish.value;
 }
 
 /**
@@ -36,7 +43,7 @@ export function findMissingAcceptors(worldView: WorldView, proposer?: string) {
   const cluster = findCluster(worldView);
   if (!cluster) return null;
   const running = (proposer ? [proposer] : proposersOf(cluster)).filter((node) => worldView.isUp(node));
-  return findMissingQuorum(worldView, acceptorsOf(cluster), running);
+  return findMissingQuorum(worldView, acceptorsOf(cluster), running, quorumOf(cluster));
 }
 
 export const paxosResult: ResultTeller<State> = (changed, without) => {

@@ -25,10 +25,21 @@ export function activeProposersOf(self: Pick<Process, 'config' | 'peers'>): read
   return distinguished === '' ? proposersOf(self) : [distinguished];
 }
 
-/** The quorum size: more than half of the acceptors, so that any two quorums intersect. */
+/** The quorum size: unless it is set, more than half of the acceptors, so that any two quorums intersect. */
 export function acceptorMajority(self: Pick<Process, 'config' | 'peers' | 'bug'>): number {
-  const half = acceptorsOf(self).length >> 1;
+  const { length } = acceptorsOf(self);
+  if (self.config.quorum > 0) return Math.min(self.config.quorum, length);
+  const half = length >> 1;
   return self.bug('majority-floor-half') ? Math.max(1, half) : half + 1;
+}
+
+/** The acceptors that an attempt asks. Thrifty proposers spread their quorums, from the first acceptors to the last. */
+export function acceptorsAsked(self: Process, { attempts, share }: ServerState): readonly NodeId[] {
+  const acceptors = acceptorsOf(self);
+  if (!self.config.thrifty || attempts > 1) return acceptors;
+  const needed = acceptorMajority(self);
+  const first = Math.round((Math.max(0, share.place) * (acceptors.length - needed)) / Math.max(1, share.count - 1));
+  return acceptors.slice(first, first + needed);
 }
 
 /**

@@ -28,6 +28,13 @@ export const paxosSettings = {
   timeout: { type: 'duration', default: 100 * MILLISECOND, maximum: DAY },
   /** The upper bound of a proposer's random wait after a refusal; it doubles with each further refusal. 0: no wait. */
   backoff: { type: 'duration', default: 0, maximum: DAY },
+  /** How many acceptors a proposer needs in each phase; 0: a majority. With half of them or fewer, Paxos is unsafe. */
+  quorum: { type: 'integer', default: 0, minimum: 0, maximum: 1000, fixed: true, isAdded: true },
+  /**
+   * Whether a proposer's first attempt asks only as many acceptors as it needs (Moraru et al., "There is more consensus
+   * in egalitarian parliaments", 2013, section 6.2).
+   */
+  thrifty: { type: 'boolean', default: false, fixed: true, isAdded: true },
   /** The acceptors' initial state: the ballot promised, and which `value` they have `accepted` in which ballot. */
   initial: {
     type: 'object',

@@ -7,24 +7,24 @@ export const shortestPaths: CourseLesson = {
   title: { en: 'Dijkstra: which path is shortest?', zh: 'Dijkstra：哪条路最短？' },
   steps: [
     {
+      view: { kind: 'pseudocode' },
       when: { note: 'dijkstra.initialise' },
       says: {
-        en: 'Dijkstra’s algorithm finds the cheapest paths from one node, here u, to all others. The number on a link is its cost. A node’s distance is the cost of the best path found so far.',
-        zh: 'Dijkstra 算法求的是从一个节点（这里是 u）到其余各节点代价最小的路径。链路上的数字是它的代价；节点的“距离”是目前找到的最好路径的总代价。',
+        en: 'Dijkstra’s algorithm finds the cheapest paths from u, and d is the best cost known so far.',
+        zh: 'Dijkstra 算法求从 u 出发的最短路径，d 是目前已知的最小代价。',
       },
     },
     {
-      when: { note: 'dijkstra.settle' },
+      when: { note: 'dijkstra.find', slots: { to: 'w' } },
       says: {
-        en: 'u is at distance 0, and nothing can beat that. A node whose distance is final is called settled. Next, the algorithm tries each link of the node that it has just settled.',
-        zh: 'u 的距离是 0，不可能更小。距离不会再变的节点叫作“已确定”。每确定一个节点，算法就把它的链路逐条试一遍。',
+        en: 'u is settled at 0, and its links are tried one by one: to v, and now to {to}.',
+        zh: 'u 的距离确定为 0，再逐条检查它的链路：先到 v，现在到 {to}。',
       },
     },
     {
-      when: { note: 'dijkstra.find', slots: { to: 'x' } },
       says: {
-        en: 'The links of u give v the distance 2, w 5 and x 1. Which node is settled next?',
-        zh: '试完 u 的链路，v 的距离是 2，w 是 5，x 是 1。下一个确定的是谁？',
+        en: 'When all three links of u have been tried, which node is settled next?',
+        zh: 'u 的三条链路都检查完之后，下一个确定的是哪个节点？',
       },
       question: {
         choices: [
@@ -34,23 +34,24 @@ export const shortestPaths: CourseLesson = {
         ],
         reveal: { note: 'dijkstra.settle' },
         explains: {
-          en: 'The nearest one, {node}. Any other path to it would pass a node that is already further away, and no cost is negative.',
-          zh: '最近的那个，{node}。换任何一条路都得先经过更远的节点，而代价不会是负数，所以不可能更短。',
+          en: 'The nearest, {node}: any other path to it passes a node that is already further away.',
+          zh: '最近的 {node}：换任何一条路，都得先经过更远的节点。',
         },
       },
     },
     {
       when: { note: 'dijkstra.improve' },
       says: {
-        en: 'Via {via}, {to} costs {distanceVia} + {cost} = {distance}, less than the {was} known so far. Trying a link in this way is called relaxing it.',
-        zh: '经过 {via} 到 {to}，代价是 {distanceVia} + {cost} = {distance}，比原来的 {was} 小，于是更新。这样试一条链路叫作“松弛”。',
+        en: 'Via {via}, {to} costs {distanceVia} + {cost} = {distance}, less than {was}: this is called relaxing a link.',
+        zh: '经过 {via} 到 {to} 的代价是 {distanceVia} + {cost} = {distance}，小于 {was}，于是更新：这叫“松弛”。',
       },
     },
     {
+      view: { kind: 'steps' },
       when: { note: 'dijkstra.done' },
       says: {
-        en: 'All {settled} nodes are settled. The thick links are the shortest paths from u. The one to z leads via x and y, and costs 4.',
-        zh: '{settled} 个节点都确定了。粗线就是从 u 出发的最短路径：到 z 要经过 x 和 y，代价是 4。',
+        en: 'All {settled} nodes are settled, and the thick links are the shortest paths from u.',
+        zh: '{settled} 个节点都已确定，粗线就是从 u 出发的最短路径。',
       },
     },
     {
@@ -71,10 +72,11 @@ export const shortestPaths: CourseLesson = {
       },
     },
     {
+      view: { kind: 'pseudocode' },
       when: { note: 'dijkstra.done' },
       says: {
-        en: 'In short: Dijkstra’s algorithm settles the nearest node, relaxes its links, and repeats. It needs a map of the whole network. The next lesson shows how routers get that map.',
-        zh: '小结：Dijkstra 算法反复做两件事：确定最近的节点，松弛它的链路。前提是手里有全网的拓扑图。下一课看路由器怎样得到这张图。',
+        en: 'In short: settle the nearest node, relax its links, and repeat.',
+        zh: '小结：确定最近的节点，松弛它的链路，如此反复。',
       },
     },
   ],

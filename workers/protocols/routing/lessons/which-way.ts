@@ -15,22 +15,22 @@ export const whichWay: CourseLesson = {
         facts: [{ kind: 'underway', message: 'Probe', link: 'A-C' }],
       },
       says: {
-        en: 'In Link-State routing, such as OSPF, every router has a map of all links and their costs. A sends a message to B, and two paths lead there.',
-        zh: '在 OSPF 这样的链路状态路由协议里，每台路由器都有一张拓扑图，记着所有链路和它们的代价。现在 A 给 B 发一条消息，有两条路可走。',
+        en: 'In Link-State routing, every router has its own map of all links and their costs.',
+        zh: '在链路状态路由中，每台路由器都有自己的拓扑图，记着所有链路及其代价。',
       },
     },
     {
       when: { after: 10 * MILLISECOND, facts: [{ kind: 'underway', message: 'Probe', link: 'C-B' }] },
       says: {
-        en: 'It goes via C: that path costs 10 + 10, the other one 15 + 15.',
-        zh: '它经过 C：这条路的代价是 10 + 10，另一条是 15 + 15。',
+        en: 'On its map, A finds the cheapest way to B: 10 + 10 via C, not 15 + 15 via D.',
+        zh: 'A 在自己的图上找到去 B 的最短路径：经 C 是 10 + 10，经 D 是 15 + 15。',
       },
     },
     {
       when: { note: 'probe.received' },
       says: {
-        en: 'B has the message. The thick lines are A’s routes: the cheapest paths, which A has computed from its map with Dijkstra’s algorithm.',
-        zh: 'B 收到了消息。粗线是 A 的路由，也就是 A 在拓扑图上用 Dijkstra 算法算出的最短路径。',
+        en: 'All maps agree, so each router on the way picks the same path, and B gets the message.',
+        zh: '各台的拓扑图一致，沿途选的就是同一条路，B 收到了消息。',
       },
     },
     {
@@ -48,15 +48,17 @@ export const whichWay: CourseLesson = {
       },
     },
     {
+      view: { kind: 'maps' },
       when: {
-        note: 'link-state.originate-lost',
-        slots: { node: 'A' },
+        facts: [
+          { kind: 'underway', message: 'LinkStateUpdate', link: 'A-D' },
+          { kind: 'underway', message: 'LinkStateUpdate', link: 'C-B' },
+        ],
         after: 8 * MILLISECOND,
-        facts: [{ kind: 'underway', message: 'LinkStateUpdate', link: 'A-D' }],
       },
       says: {
-        en: 'The link from A to C is cut, and A floods the news: each router passes it on to its neighbours. Where does A send its very next message for B?',
-        zh: 'A 到 C 的链路断了。A 把这个消息“泛洪”出去：每台路由器收到后都转告自己的邻居。紧接着给 B 的下一条消息，A 会发往哪里？',
+        en: 'A and C flood the news that their link is cut: where does A send its very next message?',
+        zh: 'A 和 C 正在泛洪“链路已断”的通告：紧接着的下一条消息，A 会发往哪里？',
       },
       question: {
         choices: [
@@ -68,29 +70,30 @@ export const whichWay: CourseLesson = {
         ],
         reveal: { note: 'probe.sent', after: 8 * MILLISECOND },
         explains: {
-          en: 'The map has changed, but the routes have not: a router waits a moment for more news before it computes.',
-          zh: '拓扑图变了，路由还没变：路由器会稍等片刻，看看还有没有别的变化，再重新计算。',
+          en: 'Its map has changed, but a router waits a moment for more news before it computes new routes.',
+          zh: '拓扑图已经变了，但路由器要稍等片刻，看有没有别的通告，才重新计算路由。',
         },
       },
     },
     {
+      view: { kind: 'maps', mark: 'B' },
       says: {
-        en: 'This message will be lost at the cut. The time until all routes fit the network again is called convergence time.',
-        zh: '这条消息会丢在断点上。从故障发生到所有路由重新正确，这段时间叫作“收敛时间”。',
+        en: 'The news has reached every map, but this message is lost on the old route.',
+        zh: '通告已传到每张拓扑图，这条消息却丢在了旧路由上。',
       },
     },
     {
       when: { note: 'link-state.spf-longer', slots: { node: 'A' } },
       says: {
-        en: 'Now A has computed the shortest paths again, without the link that was cut.',
-        zh: '现在 A 去掉断开的链路，重新算出了最短路径。',
+        en: 'Now A has run Dijkstra’s algorithm on its new map, and its route leads via D.',
+        zh: '现在 A 在新的拓扑图上重新运行了 Dijkstra 算法，路由改为经 D。',
       },
     },
     {
       when: { after: 10 * MILLISECOND, facts: [{ kind: 'underway', message: 'Probe', link: 'D-B' }] },
       says: {
-        en: 'The next message goes via D. In short: Link-State routers flood every change, and each computes its own routes. Until they have converged, messages can be lost.',
-        zh: '下一条消息走 D。小结：链路状态路由器把每个变化泛洪到全网，再各自计算路由；收敛之前，消息可能丢失。',
+        en: 'In short: every change is flooded to all maps, and each router computes its own routes.',
+        zh: '小结：每个变化都泛洪到所有拓扑图，各路由器再自己计算路由。',
       },
     },
   ],

@@ -4,6 +4,7 @@ import { linkStateBytes } from './bytes.ts';
 import { convergenceChart } from './charts.ts';
 import { linkStateInvariants, linkStateMetrics } from './checks.ts';
 import { linkStateView } from './panels.ts';
+import { routerMaps } from './maps.ts';
 import { linkState } from './protocol.ts';
 import { linkStatePlacement } from './placement.ts';
 import { linkStateRequests, linkStateSettings } from './settings.ts';
@@ -17,7 +18,7 @@ export const linkStateDefinition = defineEntry({
   requests: linkStateRequests,
   invariants: linkStateInvariants,
   metrics: linkStateMetrics,
-  charts: [convergenceChart],
+  charts: [convergenceChart, routerMaps],
   bytes: linkStateBytes,
   keyMetric: 'convergenceTimeMs',
   resultMetrics: () => ['convergenceTimeMs'],

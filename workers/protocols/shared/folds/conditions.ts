@@ -34,8 +34,8 @@ export function missingMajority(voters: InEachLanguage, settings: readonly strin
       settings,
     },
   };
-  return (worldView: WorldView, nodes: readonly NodeId[], askers = nodes): Condition[] => {
-    const missing = findMissingQuorum(worldView, nodes, askers);
+  return (worldView: WorldView, nodes: readonly NodeId[], askers = nodes, quorum?: number): Condition[] => {
+    const missing = findMissingQuorum(worldView, nodes, askers, quorum);
     if (!missing) return [];
     const { why, count, all, needed } = missing;
     return [

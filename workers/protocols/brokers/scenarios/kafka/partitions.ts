@@ -1,4 +1,5 @@
 import { MILLISECOND } from '../../../../core/model/time.ts';
+import { countParameter } from '../../../shared/scenarios/builder.ts';
 import { firstOf } from '../../../shared/scenarios/question.ts';
 import { kafkaScenario } from './build.ts';
 
@@ -38,6 +39,7 @@ export const partitions = kafkaScenario({
   },
   parameters: [
     'num.partitions',
+    countParameter('consumers', 2, { protocol: 'kafka', config: 'consumers' }),
     'messageKeys',
     'publishRate',
     'handling',

@@ -22,7 +22,8 @@ export const workQueue = rabbitScenario({
   },
   suggestion: {
     label: { en: 'Turn acknowledgements off', zh: '关闭消费确认' },
-    set: { 'no-ack': true },
+    // Without acknowledgements a prefetch limit has no effect, and would be warned of.
+    set: { 'no-ack': true, prefetch: 0 },
     answer: {
       en: 'No. The broker forgets each message as it sends it, so {messagesLost} are lost. With acknowledgements they go back into the queue.',
       zh: '保不住。broker 一发出消息就把它删掉，所以丢了 {messagesLost} 条。有确认时，这些消息会回到队列。',

@@ -37,7 +37,7 @@ function graphOf(lsas: readonly Lsa[]): LsaGraph {
 }
 
 /** The LSAs that SPF uses: all except those of age MaxAge. */
-function lsasOf(database: Database): readonly Lsa[] {
+export function lsasOf(database: Database): readonly Lsa[] {
   const lsas: Lsa[] = [];
   eachRecord(database, ({ lsa, age }) => {
     if (age !== MAX_AGE) lsas.push(lsa);
@@ -50,7 +50,7 @@ function lsasOf(database: Database): readonly Lsa[] {
  * Builds the SPF graph from LSAs. A link is included only if both ends advertise it (RFC 2328 16.1 (2)(b)). A shared
  * segment connects all its routers, and the hop from the segment to a router costs nothing.
  */
-function makeGraph(lsas: readonly Lsa[]): LsaGraph {
+export function makeGraph(lsas: readonly Lsa[]): LsaGraph {
   const networks = new Map(
     lsas.filter(({ other }) => other).map((lsa) => [lsaName(lsa.other!.about, lsa.other!.by), lsa]),
   );

@@ -1,0 +1,231 @@
+import type { ReactNode } from 'react';
+import type { QueueItem, QueueRow, Queues } from '../../../workers/core/model/presentation/illustration.ts';
+import { huesOf } from '../../base/ui/hues.ts';
+import { classes } from '../../stage/scene/classes.ts';
+import { branchPath, Card, hueOf, Label, Moving, NodeBox, Picture, useSay, widthWithin } from './parts.tsx';
+import type { IllustrationProps } from './parts.tsx';
+import { textWidth, type Size } from '../../stage/layout/geometry.ts';
+
+/** The heights of a row's title, of its band, of the notes below it, and of the arrows from item to item. */
+const [TITLE, BAND, NOTES, ARROWS] = [40, 72, 32, 70];
+/** The height of the source where it stands above the rows, and of the idle readers below them. */
+const [SOURCE, IDLE] = [112, 84];
+const READER = 104;
+
+type Layout = ReturnType<typeof layOut>;
+
+/** @param titleWidth of the widest title. In a wide room the titles stand left of the rows, unless a source does. */
+function layOut({ rows, source, idle }: Queues, room: Size, titleWidth: number) {
+  const items = rows.flatMap((row) => row.items);
+  const isWide = room.width > 1.6 * room.height;
+  const hasSideTitles = isWide && !source && rows.length > 1;
+  const above = (hasSideTitles ? 0 : TITLE) + (items.some(({ watches }) => watches) ? ARROWS : 0);
+  const pitch = above + BAND + (items.some(({ note }) => note !== undefined) ? NOTES + (hasSideTitles ? 12 : 0) : 14);
+  const stacked = pitch * rows.length + (idle ? IDLE : 0);
+  const top = source && !isWide ? SOURCE : 0;
+  const height = Math.max(top + stacked, 260);
+  const width = widthWithin(room, height, isWide && rows.length > 1 ? (source ? 1200 : 1000) : 600);
+  const left = source ? (isWide ? 470 : 36) : hasSideTitles ? Math.min(380, titleWidth + 28) : 8;
+  const right = width - 16 - (rows.some(({ readers }) => readers) ? READER + 52 : 0);
+  const yOf = (row: number): number => top + (height - top - stacked) / 2 + pitch * row + above + BAND / 2 + 4;
+  const title = hasSideTitles
+    ? ({ x: left - 18, y: 0, anchor: 'end', room: left - 22 } as const)
+    : ({ x: left + 4, y: 20 - BAND / 2 - above, anchor: 'start', room: width - left - 12 } as const);
+  return { width, height, isWide, left, right, title, yOf };
+}
+
+function rowHues(rows: readonly QueueRow[]): readonly string[] {
+  const named = huesOf(rows.flatMap(({ hue }) => (typeof hue === 'string' ? [hue] : [])).toSorted());
+  return rows.map(({ hue }) =>
+    typeof hue === 'string' ? `hue-${named.get(hue)?.replace('k-', '') ?? 'grey'}` : hueOf(hue),
+  );
+}
+
+/** Rows of items, with the source that fills them and the readers that empty them. The mark is a word of the items to frame. */
+export function QueuesView({ shown, view, ...room }: IllustrationProps<Queues>): ReactNode {
+  const say = useSay();
+  const layout = layOut(shown, room, Math.max(...shown.rows.map(({ title }) => textWidth(say(title), 24, true))));
+  const { rows, source, idle } = shown;
+  const hues = rowHues(rows);
+  const noteOf = ({ note }: QueueItem): string => (typeof note === 'object' ? say(note) : String(note ?? ''));
+  const widths = rows.flatMap(({ items }) =>
+    items.flatMap((item) => [textWidth(item.text, 24, true), textWidth(noteOf(item), 20)]),
+  );
+  // Items with words below them keep their width when the words change.
+  const least = rows.some(({ items }) => items.some(({ note }) => typeof note === 'object')) ? 136 : 62;
+  const pitch = Math.min(190, Math.max(least, ...widths.map((width) => width + 30)));
+  const placed = rows.map((row) => placeItems(row, layout, pitch));
+  const items = placed.flatMap((row, at) => row.items.map((item) => ({ ...item, y: layout.yOf(at), hue: hues[at]! })));
+  return (
+    <Picture width={layout.width} height={layout.height}>
+      {source ? <Source source={source} hues={hues} layout={layout} /> : null}
+      {rows.map((row, at) => (
+        <g key={at} className={hues[at]} transform={`translate(0 ${layout.yOf(at)})`}>
+          <Band row={row} layout={layout} placed={placed[at]!} />
+        </g>
+      ))}
+      {/* In one list and a fixed order, an item keeps its element when it changes rows, and glides there. */}
+      {items
+        .toSorted((a, b) => (a.id < b.id ? -1 : 1))
+        .map((item) => (
+          <Moving key={item.id} x={item.x} y={item.y} className={item.hue}>
+            <Item
+              item={item}
+              note={noteOf(item)}
+              width={pitch - 8}
+              isMarked={item.text.split(' ').includes(String(view.mark))}
+            />
+          </Moving>
+        ))}
+      {idle ? <Idle idle={idle} layout={layout} /> : null}
+    </Picture>
+  );
+}
+
+/** The items for which a row has room, and the place of the number of all others. */
+function placeItems({ items, count, kept }: QueueRow, { left, right }: Layout, pitch: number) {
+  const places = Math.max(2, Math.floor((right - left - 12) / pitch));
+  const room = Math.min(items.length, count > Math.min(places, items.length) ? places - 1 : places);
+  const drawn = kept === 'oldest' ? items.slice(0, room) : items.slice(items.length - room);
+  const omitted = count - drawn.length;
+  const xOf = (place: number): number => left + 6 + pitch * (place + 0.5);
+  const first = kept === 'newest' && omitted > 0 ? 1 : 0;
+  return {
+    items: drawn.map((item, at) => ({ ...item, x: xOf(first + at) })),
+    omitted,
+    omittedAt: xOf(kept === 'newest' ? 0 : drawn.length),
+  };
+}
+
+type BandProps = { readonly row: QueueRow; readonly layout: Layout; readonly placed: ReturnType<typeof placeItems> };
+
+function Band({ row: { title, readers = [] }, layout: { left, right, title: place }, placed }: BandProps): ReactNode {
+  const watches = placed.items.flatMap((from) =>
+    placed.items.filter(({ id }) => from.watches?.includes(id)).map((to) => [from.x - 12, to.x + 12] as const),
+  );
+  const each = READER / Math.max(1, readers.length);
+  return (
+    <>
+      <Label {...place} className="hued bold">
+        {useSay()(title)}
+      </Label>
+      <Card x={(left + right) / 2} width={right - left} height={BAND} className="queueband" />
+      {placed.omitted > 0 ? (
+        <Label x={placed.omittedAt} size={22} room={58} className="faint">{`+${placed.omitted}`}</Label>
+      ) : null}
+      {watches.map(([from, to]) => (
+        <path key={`${from} ${to}`} className="pointing" d={watchPath(from, to)} />
+      ))}
+      {readers.length > 0 ? <path className="pointing" d={`M${right + 6} 0h40m-11-9 11 9-11 9`} /> : null}
+      {readers.map((reader, at) => (
+        <NodeBox
+          key={reader.node}
+          of={reader}
+          x={right + 52 + each * (at + 0.5)}
+          y={0}
+          width={each}
+          height={BAND - 8}
+        />
+      ))}
+    </>
+  );
+}
+
+/** An arch above the band, which ends in an arrowhead. */
+function watchPath(from: number, to: number): string {
+  const y = -BAND / 2 + 4;
+  const peak = y - Math.min(ARROWS + 16, 30 + Math.abs(from - to) / 6);
+  return `M${from} ${y}C${from} ${peak} ${to} ${peak} ${to} ${y}m-7-12 7 12 10-10`;
+}
+
+type ItemProps = {
+  readonly item: QueueItem;
+  readonly note: string;
+  readonly width: number;
+  readonly isMarked: boolean;
+};
+
+const INK = { solid: 'onfill', pale: 'hued', open: 'hued', failed: 'wrong' };
+
+function Item({ item: { text, look }, note, width, isMarked }: ItemProps): ReactNode {
+  return (
+    <>
+      <Card width={width} height={BAND - 18} className={classes('queued', look, { marked: isMarked })} />
+      <Label room={width - 8} className={`${INK[look]} bold`}>
+        {text}
+      </Label>
+      <Label y={BAND / 2 + 16} size={20} room={width + 6} className={look === 'failed' ? 'wrong' : 'faint'}>
+        {note}
+      </Label>
+    </>
+  );
+}
+
+type SourceProps = {
+  readonly source: NonNullable<Queues['source']>;
+  readonly hues: readonly string[];
+  readonly layout: Layout;
+};
+
+/** The sender and its arithmetic: left of the rows, or in a narrow room above them. */
+function Source({ source, hues, layout: { isWide, left, width, yOf } }: SourceProps): ReactNode {
+  const say = useSay();
+  const y = isWide ? (yOf(0) + yOf(hues.length - 1)) / 2 : 52;
+  const [sender, sums] = isWide ? [66, 280] : [width - 70, 190];
+  const pathTo = (row: number): string =>
+    isWide ? branchPath({ x: sums + 125, y }, { x: left, y: yOf(row) }) : `M${sums} ${y}H12V${yOf(row)}H${left}`;
+  return (
+    <>
+      {hues.map((_, at) => (
+        <path key={at} className="way" d={pathTo(at)} />
+      ))}
+      <path className="way" d={`M${sender} ${y}H${sums}`} />
+      <g className={source.row === null ? hueOf(null) : hues[source.row]}>
+        {source.row === null ? null : <path className="way taken" d={pathTo(source.row)} />}
+        <Card x={sums} y={y} width={250} height={96} />
+        {source.sums.map((sum, at) => (
+          <Label
+            key={at}
+            x={sums}
+            y={y + 40 * (at - (source.sums.length - 1) / 2)}
+            size={28}
+            room={234}
+            className="hued bold"
+          >
+            {say(sum)}
+          </Label>
+        ))}
+      </g>
+      <NodeBox of={source} x={sender} y={y} width={120} height={68} />
+    </>
+  );
+}
+
+function Idle({
+  idle,
+  layout: { width, height },
+}: {
+  readonly idle: NonNullable<Queues['idle']>;
+  readonly layout: Layout;
+}): ReactNode {
+  const pitch = Math.min(READER + 8, width / 2 / idle.nodes.length);
+  const [left, y] = [width - 4 - pitch * idle.nodes.length, height - IDLE / 2];
+  return (
+    <g className={hueOf(null)}>
+      <Label x={left - 10} y={y} anchor="end" room={left - 16} className="bold">
+        {useSay()(idle.why)}
+      </Label>
+      {idle.nodes.map((each, at) => (
+        <NodeBox
+          key={each.node}
+          of={each}
+          x={left + pitch * (at + 0.5)}
+          y={y}
+          width={pitch - 8}
+          height={BAND - 8}
+          className="idle"
+        />
+      ))}
+    </g>
+  );
+}

@@ -1,0 +1,94 @@
+/** A row for each partition, with the hash that placed the latest record, and the consumers that read it. */
+import type { WorldView } from '../../../core/model/invariant.ts';
+import type { ChartFold } from '../../../core/model/presentation/chart.ts';
+import type { QueueItem, QueueRow, Queues } from '../../../core/model/presentation/illustration.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { DRAWN_MAX, drawnNode } from '../../shared/charts/illustrations.ts';
+import { configOf } from '../../shared/folds/access.ts';
+import { eachNote } from '../../shared/folds/notes.ts';
+import { consumersOf, partitionLogs } from './charts.ts';
+import { read, type Log } from './log.ts';
+import { kafka } from './protocol.ts';
+
+/** The latest record that was published. `hash` is null without a key. */
+type Latest = {
+  readonly node: NodeId;
+  readonly partition: string;
+  readonly hash: { readonly key: string; readonly partitions: number; readonly index: number } | null;
+} | null;
+
+const RECORDS_LISTED = 12;
+
+/** A record is pale once all its readers have fetched it. */
+function recordsOf(name: string, log: Log, positions: readonly number[]): readonly QueueItem[] {
+  const batches = read(log, Math.max(log.start, log.end - RECORDS_LISTED), log.end, Infinity);
+  return batches.flatMap(({ base, entries, control }) =>
+    (control ? [] : entries).map(({ delta, key, number }): QueueItem => {
+      const offset = base + delta;
+      const isRead = positions.length > 0 && positions.every((position) => offset < position);
+      const text = [key, number === undefined ? '' : `#${number}`].join(' ').trim();
+      return { id: `${name} ${offset}`, text, note: offset, look: isRead ? 'pale' : 'solid' };
+    }),
+  );
+}
+
+function illustrate(latest: Latest, worldView: WorldView): Queues {
+  const logs = partitionLogs(worldView);
+  const topicOf = (name: string): string => name.slice(0, name.lastIndexOf('-'));
+  const hasOneTopic = new Set(logs.map(({ name }) => topicOf(name))).size === 1;
+  const rows = logs.map(({ name, log }): QueueRow => {
+    const consumers = consumersOf(worldView, name);
+    const items = recordsOf(
+      name,
+      log,
+      consumers.map(({ position }) => position ?? 0),
+    );
+    return {
+      title: { key: 'kafka.row.partition', args: { name: hasOneTopic ? name.slice(topicOf(name).length + 1) : name } },
+      hue: name,
+      items,
+      kept: 'newest',
+      count: items.length + Math.max(0, Number(items[0]?.note ?? 0) - log.start),
+      readers: consumers.map(({ node }) => drawnNode(worldView, node)),
+    };
+  });
+  const reads = (node: NodeId): boolean => rows.some(({ readers }) => readers!.some((each) => each.node === node));
+  const idle = worldView.nodes.filter(
+    (node) => configOf(kafka, worldView, node)?.consumers.includes(node) && !reads(node),
+  );
+  const isFull = rows.every(({ readers }) => readers!.length > 0) && idle.every((node) => worldView.isUp(node));
+  const row = logs.findIndex(({ name }) => name === latest?.partition);
+  const args = latest?.hash;
+  const sums = args
+    ? [
+        { key: 'kafka.row.hash', args },
+        { key: 'kafka.row.modulo', args },
+      ]
+    : [{ key: 'kafka.row.keyless' }];
+  return {
+    kind: 'queues',
+    rows,
+    ...(latest && { source: { ...drawnNode(worldView, latest.node), sums, row: row < 0 ? null : row } }),
+    ...(idle.length > 0 && {
+      idle: {
+        nodes: idle.map((node) => drawnNode(worldView, node)),
+        why: { key: isFull ? 'kafka.row.none-left' : 'kafka.row.idle' },
+      },
+    }),
+  };
+}
+
+export const partitionRows: ChartFold<Latest> = {
+  part: 'illustrations',
+  on: ['broker.publish'],
+  initial: null,
+  step: eachNote('broker.publish', (_before, { node, to, form, key, partitions, index }) => ({
+    node,
+    partition: String(to),
+    hash: form === 'hashed' ? { key: String(key), partitions: Number(partitions), index: Number(index) } : null,
+  })),
+  read(latest, _time, worldView) {
+    const shown = illustrate(latest, worldView);
+    return shown.rows.length === 0 || shown.rows.length > DRAWN_MAX ? {} : { illustrations: [shown] };
+  },
+};

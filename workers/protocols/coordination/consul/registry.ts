@@ -1,0 +1,71 @@
+/** What really works, above what the registry lists and what each reader was last told. */
+import { stateless, type WorldView } from '../../../core/model/invariant.ts';
+import type { ChartFold } from '../../../core/model/presentation/chart.ts';
+import type { QueueItem, QueueRow } from '../../../core/model/presentation/illustration.ts';
+import type { TextRef } from '../../../core/model/presentation/view.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { maxBy } from '../../../core/util/list.ts';
+import { tableGet } from '../../../core/util/table.ts';
+import { DRAWN_MAX } from '../../shared/charts/illustrations.ts';
+import { configOf, stateOf } from '../../shared/folds/access.ts';
+import { consul } from './protocol.ts';
+import type { Instance } from './state.ts';
+
+type Look = Pick<QueueItem, 'look' | 'note'>;
+
+const SOUND: Look = { look: 'solid' };
+const failed = (key: string): Look => ({ look: 'failed', note: { key } });
+const leftOut = (key: string): Look => ({ look: 'open', note: { key } });
+
+/** @param lookOf null for a node that the row does not have */
+function rowOf(title: TextRef, hue: number, nodes: readonly NodeId[], lookOf: (node: NodeId) => Look | null): QueueRow {
+  const items = nodes.flatMap((node) => {
+    const look = lookOf(node);
+    return look ? [{ id: `${hue} ${node}`, text: node, ...look }] : [];
+  });
+  return { title, hue, items, kept: 'oldest', count: items.length };
+}
+
+function realLook(worldView: WorldView, node: NodeId): Look {
+  const state = stateOf(consul, worldView, node);
+  if (state?.role !== 'instance') return failed('consul.row.machine-down');
+  return state.works ? SOUND : failed('consul.row.service-down');
+}
+
+function rowsOf(worldView: WorldView): readonly QueueRow[] {
+  const states = worldView.nodes.map((node) => ({ node, state: stateOf(consul, worldView, node) }));
+  const instances = worldView.nodes.filter((node) => {
+    const config = configOf(consul, worldView, node);
+    return config && !config.servers.includes(node) && !config.readers.includes(node);
+  });
+  const newest = maxBy(
+    states.flatMap(({ state }) => (state?.role === 'server' ? [state] : [])),
+    ({ index }) => index,
+  );
+  const listedLook = (node: NodeId): Look => (realLook(worldView, node) === SOUND ? SOUND : failed('consul.row.stale'));
+  const registeredLook = (node: NodeId, { passing, present }: Instance): Look =>
+    present ? (passing ? listedLook(node) : leftOut('consul.row.critical')) : leftOut('consul.row.silent');
+  const answers = states.flatMap(({ node, state }) =>
+    (state?.role === 'reader' ? state.found : []).map((found) => ({ node, ...found })),
+  );
+  return [
+    rowOf({ key: 'consul.row.real' }, 2, instances, (node) => realLook(worldView, node)),
+    rowOf({ key: 'consul.row.registry' }, 0, instances, (node) => {
+      const instance = newest && tableGet(newest.store.instances, node);
+      return instance ? registeredLook(node, instance) : null;
+    }),
+    ...answers.map(({ node, mode, nodes }, at) => {
+      const hasSeveral = answers.some((other) => other.node === node && other.mode !== mode);
+      const title = { key: hasSeveral ? 'consul.row.answer-in' : 'consul.row.answer', args: { node, mode } };
+      return { ...rowOf(title, 3 + at, nodes, listedLook), hue: 0 };
+    }),
+  ];
+}
+
+export const registryRows: ChartFold = {
+  ...stateless,
+  part: 'illustrations',
+  read: (_value, _time, worldView) => ({
+    illustrations: [{ kind: 'queues', rows: rowsOf(worldView).slice(0, DRAWN_MAX) }],
+  }),
+};
