@@ -34,6 +34,7 @@ const drawings = {
   warning: <path d="M8 2.8 14 13H2zM8 6.6v3M8 11.2v.3" />,
   stop: <path d="M5.7 2.5h4.6l3.2 3.2v4.6l-3.2 3.2H5.7l-3.2-3.2V5.7zM5.5 8h5" />,
   select: <path d="M4.6 2.6v10l2.6-2.5 1.7 3.5 1.8-.9L9 9.3l3.5-.2z" />,
+  pin: <path d="M5.5 2.5h5M6.3 2.5v4L4.2 9.5h7.6L9.7 6.5v-4M8 9.5v4" />,
   minus: <path d="M3 8h10" />,
   plus: <path d="M8 3v10M3 8h10" />,
   fit: <path d="M2.8 6V2.8H6M10 2.8h3.2V6M13.2 10v3.2H10M6 13.2H2.8V10" />,

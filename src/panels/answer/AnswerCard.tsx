@@ -1,6 +1,6 @@
 import { use, useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Followed } from '../../../workers/service/contract.ts';
+import { isBySlider, type Followed } from '../../../workers/service/contract.ts';
 import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
@@ -75,10 +75,13 @@ function Heading({ asked, question }: { readonly asked: Asked; readonly question
   const text = useText();
   if (hasNoChange(asked) && question === '') return <Hint session={asked.session} />;
   const answer = valueOf(asked.answer);
-  const { suggestion } = asked.session.store.getState().info.scenario;
+  const { branches, branch, info } = asked.session.store.getState();
+  const { suggestion } = info.scenario;
   // The same action at another moment may not be what the question is about.
   const missesQuestion = answer && (!answer.isSuggested || (suggestion?.answer !== undefined && !answer.written));
-  const isGeneral = asked.actedIn.length > 0 || question === '' || missesQuestion;
+  // The question may state the values that a slider is leaving.
+  const isMoved = isBySlider(findBranch(branches, branch)?.edit) && !answer?.written;
+  const isGeneral = asked.actedIn.length > 0 || question === '' || missesQuestion || isMoved;
   return <h2>{keepUnits(isGeneral ? text('answer.question') : question)}</h2>;
 }
 

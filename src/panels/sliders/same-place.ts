@@ -15,11 +15,12 @@ const stopIn = ({ run, info }: RunAt, place: Omit<Stop, 'branch'>) => ({
   stop: { ...place, branch: info.branch },
 });
 
-/** The steps that an author has named keep their numbers. Others are recognised by their sentence without its values. */
-function findAgain({ steps, followsAction }: KeySteps, step: KeyStep, number: number): KeyStep | undefined {
-  const kindOf = ({ sentence }: KeyStep) => ('key' in sentence ? sentence.key : sentence.en.replace(/[\d.,]+/g, ''));
-  if (followsAction === undefined) return steps[number] ?? steps.at(-1);
-  return [steps[number], ...steps].find((other) => other && kindOf(other) === kindOf(step));
+/** The steps that an author has named keep their order in each run. Others are known by their words without numbers. */
+function findAgain({ steps, followsAction }: KeySteps, before: readonly KeyStep[], step: KeyStep): KeyStep | undefined {
+  const wordsOf = ({ sentence }: KeyStep) => ('key' in sentence ? sentence.key : sentence.en.replace(/[\d.,]+/g, ''));
+  const isLike = (other: KeyStep): boolean =>
+    other.run === step.run && (followsAction === undefined || wordsOf(other) === wordsOf(step));
+  return steps.filter(isLike)[before.filter(isLike).indexOf(step)];
 }
 
 function atKeyStep(runs: readonly OpenSession[]): FindPlace | undefined {
@@ -29,7 +30,7 @@ function atKeyStep(runs: readonly OpenSession[]): FindPlace | undefined {
   return async ([a, b]) => {
     const { run, branch } = placeOf(a!);
     const found = await a!.run.simulator.keySteps(run, branch, b && { ...placeOf(b), isCompared: true });
-    const again = found && findAgain(found, step, keyStep);
+    const again = found && findAgain(found, keySteps!.steps, step);
     return again ? stopIn(again.run === 'B' && b ? b : a!, again.last) : null;
   };
 }

@@ -4,10 +4,11 @@ import { FILTER_LENGTH_MAX } from '../../core/model/filter.ts';
 import { CONDITIONS_MAX } from '../../core/model/presentation/lesson.ts';
 import { summaryFields } from '../../core/model/headline.ts';
 import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
+import { SLIDER_STEPS_MAX, SLIDERS_MAX } from '../../core/model/presentation/slider.ts';
 import { stageViewKinds } from '../../core/model/presentation/stage-view.ts';
 import { suggestedViews } from '../../core/model/presentation/suggestion.ts';
 import { SECOND } from '../../core/model/time.ts';
-import { dropMessage, fact, inEachLanguage, soughtMoment, words } from './condition-schema.ts';
+import { dropMessage, fact, inEachLanguage, number, soughtMoment, words } from './condition-schema.ts';
 import { LINKS_MAX, NODES_MAX } from '../graphs/limits.ts';
 import {
   amount,
@@ -314,6 +315,25 @@ export const stageViewSchema = object({
   alone: v.exactOptional(v.boolean()),
 });
 
+const positive = v.pipe(number, v.gtValue(0, 'value.above-zero'));
+
+export const sliderSchema = v.pipe(
+  object({
+    setting: name,
+    item: v.exactOptional(v.pipe(whole, v.maxValue(NODES_MAX))),
+    label: v.exactOptional(inEachLanguage),
+    from: number,
+    to: number,
+    step: v.exactOptional(positive),
+    unit: v.exactOptional(object({ en: words, zh: words, size: v.exactOptional(positive) })),
+    hue: v.exactOptional(v.picklist([1, 2, 3])),
+  }),
+  v.check(({ from, to }) => from < to, 'value.slider-ends'),
+  v.check(({ from, step }) => step !== undefined || from > 0, 'value.slider-logarithmic'),
+  v.check(({ from, to, step = Infinity }) => (to - from) / step <= SLIDER_STEPS_MAX, 'value.slider-steps'),
+);
+export const slidersSchema = list(sliderSchema, SLIDERS_MAX);
+
 export const scenarioSchema = object({
   /** Where an editor finds the published schema; it means nothing to a run. */
   $schema: v.exactOptional(v.string()),
@@ -324,6 +344,7 @@ export const scenarioSchema = object({
   text: object({ en: scenarioText, zh: scenarioText }),
   suggestion: v.exactOptional(suggestionSchema),
   view: v.exactOptional(stageViewSchema),
+  sliders: v.exactOptional(slidersSchema),
   seed: whole,
   topology: object({ nodes: list(nodeSpec, NODES_MAX), links: list(linkSpec, LINKS_MAX) }),
   processes: list(processSpec, ENTRIES_MAX),

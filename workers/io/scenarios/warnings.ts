@@ -4,8 +4,10 @@ import type { NoteArgs } from '../../core/model/event.ts';
 import { protocolsOf } from '../../core/kernel/protocols.ts';
 import type { ProtocolWarning, Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import { isNumeric } from '../../core/model/units.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 import type { ProblemKey } from '../text/input-error.ts';
+import { generalParameters } from './general-settings.ts';
 import { sizeWarnings } from './size.ts';
 import type { texts as ofScenarios } from '../text/scenario-warnings/text.en.ts';
 import { sourceWarnings } from './short/source.ts';
@@ -24,6 +26,7 @@ const checks: readonly ((scenario: Scenario, registry: Registry) => readonly War
   protocolWarnings,
   captureWarnings,
   oneWayWarnings,
+  sliderWarnings,
 ];
 
 const hasPrefix = (warning: ProtocolWarning): warning is Warning => warning.key.startsWith(PREFIX);
@@ -49,6 +52,13 @@ function oneWayWarnings(scenario: Scenario, registry: Registry): Warning[] {
     .filter(({ placements = [] }) => !placements.some(({ routes }) => routes?.directed))
     .map(({ protocol }) => protocol.name);
   return names.length === 0 ? [] : [{ key: 'warning.one-way-ignored', args: { count, names } }];
+}
+
+/** The sliders of a short form are checked as it is expanded. */
+function sliderWarnings({ sliders = [], parameters, source }: Scenario): Warning[] {
+  const known = [...parameters, ...generalParameters].filter(isNumeric).map(({ name }) => name);
+  const names = sliders.map(({ setting }) => setting).filter((name) => !known.includes(name));
+  return source || names.length === 0 ? [] : [{ key: 'warning.sliders', args: { names } }];
 }
 
 function protocolWarnings(scenario: Scenario, registry: Registry): Warning[] {

@@ -140,6 +140,14 @@ function event(): JsonObject {
   };
 }
 
+function slider(text: JsonObject): JsonObject {
+  const amount = { anyOf: [{ type: 'number' }, reference('withUnit')] };
+  const range = { from: amount, to: amount, step: amount };
+  const look = { label: text, unit: { type: ['string', 'object'] }, hue: { enum: [1, 2, 3] } };
+  const item = { type: 'integer', minimum: 0 };
+  return objectOf({ setting: { type: 'string' }, item, ...range, ...look }, ['setting', 'from', 'to']);
+}
+
 function suggestion(label: JsonObject): JsonObject {
   return objectOf({
     label,
@@ -187,6 +195,7 @@ export function shortSchema(registry: Registry): JsonObject {
       opening: objectOf(propertiesOf(openingKeys)),
       allows: { type: 'object' },
       view: { anyOf: [{ enum: stageViewKinds }, { type: 'object', properties: { kind: { enum: stageViewKinds } } }] },
+      sliders: oneOrList(slider(text)),
       ...propertiesOf(plainKeys),
     }),
     definitions: {

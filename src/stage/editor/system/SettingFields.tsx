@@ -15,6 +15,7 @@ import { IconButton } from '../../../base/ui/IconButton.tsx';
 import type { ParseResult } from '../../../base/ui/TypedField.tsx';
 import { freeName, listOf, withValue } from './document.ts';
 import { choiceLabel, settingName } from './names.ts';
+import { PinButton } from './PinButton.tsx';
 import { isRange, shownValue, typedValue } from './values.ts';
 import { SettingInput } from '../../../base/ui/SettingInput.tsx';
 import { splitList } from '../../../../workers/core/model/units.ts';
@@ -59,10 +60,13 @@ export function SettingFields({ settings, values, change, whose, shown = 5, mixe
     };
     if (shape.type === 'object' && shape.list) return <Items key={id} shape={shape} {...props} />;
     return isRange(shape) ? (
-      <label key={id} className="settingrow" title={id}>
-        <span>{settingName(id)}</span>
-        <Field shape={shape} {...props} />
-      </label>
+      <div key={id} className="pinrow">
+        <label className="settingrow" title={id}>
+          <span>{settingName(id)}</span>
+          <Field shape={shape} {...props} />
+        </label>
+        {whose === undefined ? <PinButton id={id} /> : null}
+      </div>
     ) : null;
   });
   return (

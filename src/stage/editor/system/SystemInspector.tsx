@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { Declarations, KindOfPart, ShortForm } from '../../../../workers/service/contract.ts';
 import { linkSettings } from '../../../../workers/core/model/parameter.ts';
 import { defaultsOf } from '../../../../workers/core/model/setting.ts';
+import { isNumeric } from '../../../../workers/core/model/units.ts';
 import { objectIn, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { useLanguage, useText } from '../../../base/i18n/text.ts';
@@ -29,6 +30,7 @@ import { editingOf, type Editing } from './editing.ts';
 import { listAdditions, listRemovals } from './menus.ts';
 import { kindName } from './names.ts';
 import { PartIcon } from './PartIcon.tsx';
+import { PinContext } from './PinButton.tsx';
 import { SettingFields } from './SettingFields.tsx';
 import { EndpointFields, MixFields } from './EndpointFields.tsx';
 import { hasEndsInSteps, listEndpoints } from './steps.ts';
@@ -151,6 +153,7 @@ function PartSections({ editing, form, names }: SelectionProps): ReactNode {
     value: values[key],
     change: (value?: Json) => change(key, value),
   });
+  const numbers = listed.flatMap(([key, shape]) => (isRange(shape) && isNumeric(shape) && !shape.list ? key : []));
   const autoscaling = others.every((each) => each?.autoscaling) ? kind?.autoscaling : undefined;
   const replaced = kind && {
     work: <WorkFields {...field('work')} />,
@@ -165,7 +168,9 @@ function PartSections({ editing, form, names }: SelectionProps): ReactNode {
           title={text('system.settings')}
           aside={text(`system.settings.${mixed.length > 0 ? 'mixed' : 'initial'}`)}
         >
-          <SettingFields replaced={replaced} mixed={mixed} settings={settings} values={values} change={change} />
+          <PinContext value={names.length === 1 ? { editing, part: first, keys: numbers } : null}>
+            <SettingFields replaced={replaced} mixed={mixed} settings={settings} values={values} change={change} />
+          </PinContext>
         </Section>
       ) : null}
       {names.length === 1 && kind ? <CallSections editing={editing} form={form} part={first} kind={kind} /> : null}

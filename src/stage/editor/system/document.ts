@@ -291,9 +291,19 @@ function withoutStaleAccepted(before: JsonObject, after: JsonObject, { kinds, pa
   return withValue(after, ['accept'], filterAccepted(before, parts, isLeft));
 }
 
+const settingOfSlider = (slider: Json): string => namesOf(objectIn(slider)['setting']).join();
+
+/** Drops the sliders of the parts that an edit has removed. */
+function withoutStaleSliders(before: JsonObject, after: JsonObject): JsonObject {
+  const gone = [...partsOf(before).keys()].filter((name) => !partsOf(after).has(name));
+  const sliders = listOf(after['sliders']);
+  const kept = sliders.filter((slider) => !gone.some((name) => settingOfSlider(slider).startsWith(`${name}.`)));
+  return kept.length === sliders.length ? after : withValue(after, ['sliders'], kept.length > 0 ? kept : undefined);
+}
+
 /** Completes an edit: the lists that speak of what it has added or removed follow. */
 export function completeEdit(before: JsonObject, after: JsonObject, known: Known): JsonObject {
-  return withServerLists(before, withoutStaleAccepted(before, after, known));
+  return withServerLists(before, withoutStaleSliders(before, withoutStaleAccepted(before, after, known)));
 }
 
 function declareRegion(document: JsonObject, region: string): JsonObject {
@@ -353,6 +363,10 @@ export function renamed(document: JsonObject, from: string, to: string, { kinds,
     Array.isArray(item) ? renameInValues(item) : splitAccepted(document, item, parts).map(rename).join('-');
   const renameInExpectation = (text: string): string =>
     text.startsWith(`${from}/`) || text.startsWith(`${from}.`) ? to + text.slice(from.length) : text;
+  const renameInSlider = (slider: Json): Json => ({
+    ...objectIn(slider),
+    setting: renameInExpectation(settingOfSlider(slider)),
+  });
   const renameInValues = (value: Json): Json => {
     if (typeof value === 'string') return rename(value);
     if (Array.isArray(value)) return value.map(renameInValues);
@@ -364,6 +378,7 @@ export function renamed(document: JsonObject, from: string, to: string, { kinds,
   const entries = Object.entries(withReferences(document, kinds, rename)).map(([key, value]) => {
     if (['events', 'workload', 'links', 'opening'].includes(key)) return [key, renameInValues(value)];
     if (key === 'accept') return [key, toShortList(listOf(value).map(renameInAccepted), value) ?? value];
+    if (key === 'sliders') return [key, toShortList(listOf(value).map(renameInSlider), value) ?? value];
     if (key === 'expect') return [key, toShortList(namesOf(value).map(renameInExpectation), value) ?? value];
     if (!['parts', 'regions', 'positions'].includes(key) || !isObject(value)) return [key, value];
     return [key, Object.fromEntries(Object.entries(value).map(([name, inner]) => [renameInKey(name), inner]))];

@@ -92,6 +92,8 @@ export const texts = {
   'system.settings': 'Settings',
   'system.settings.initial': 'at the start of the run',
   'system.settings.mixed': 'blank where they differ',
+  'system.pin': 'Pin as a slider: {name}',
+  'system.pin.unfinished': 'A setting can be pinned once the system runs.',
   'system.more': '{count} more',
   'system.regions': 'Regions',
   'system.regions.spread': 'instances are spread evenly',

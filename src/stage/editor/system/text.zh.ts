@@ -91,6 +91,8 @@ export const texts = {
   'system.settings': '设置',
   'system.settings.initial': '运行开始时的取值',
   'system.settings.mixed': '取值不同的留空',
+  'system.pin': '固定为滑块：{name}',
+  'system.pin.unfinished': '系统能运行之后，才能把设置固定为滑块。',
   'system.more': '其他 {count} 项',
   'system.regions': '地域',
   'system.regions.spread': '实例均匀分布',

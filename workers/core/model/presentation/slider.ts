@@ -1,7 +1,10 @@
 /** A setting that stands under the picture as a slider. Like wording, its declaration changes no run. */
+import type { JsonObject } from '../../util/json.ts';
+import { quantityOfParameter, writeQuantity, type TypedRange } from '../units.ts';
 import type { InEachLanguage } from './language.ts';
 
 export const SLIDERS_MAX = 3;
+export const SLIDER_STEPS_MAX = 1_000;
 
 export type Slider = {
   /** The name that `--set` takes. The setting is a number, or a list of numbers. */
@@ -26,3 +29,13 @@ export type Slider = {
  * its old recordings have them too.
  */
 export type FamilySliders = { readonly [scenario: string]: readonly Slider[] };
+
+/** Sliders as a scenario file has them: their numbers in the units of these settings. */
+export function writtenSliders(sliders: readonly Slider[], settings: readonly TypedRange[]): JsonObject[] {
+  return sliders.map(({ setting, from, to, step, ...rest }) => {
+    const range = settings.find(({ name }) => name === setting);
+    const quantity = range && quantityOfParameter(range);
+    const write = (value: number) => (quantity ? writeQuantity(value, quantity) : value);
+    return { setting, from: write(from), to: write(to), ...(step !== undefined && { step: write(step) }), ...rest };
+  });
+}

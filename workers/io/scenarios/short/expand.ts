@@ -22,6 +22,7 @@ import { Names, readNodes, readRegions } from './nodes.ts';
 import { isList, itemsOf, omitted, picked, Reader, ShortFormError, type Path } from './reader.ts';
 import { entriesOfRun, readRun, runnablesOf, type Running } from './run.ts';
 import { recordedKey, recordedWarnings } from './recorded.ts';
+import { readSliders } from './sliders.ts';
 import { readSuggestion } from './suggestion.ts';
 import { transportOf } from './transport.ts';
 import { readSettings } from './values.ts';
@@ -95,6 +96,7 @@ const OTHER_KEYS = [
   'opening',
   'allows',
   'view',
+  'sliders',
   'suggestion',
 ];
 export const SHORT_KEYS = [...OTHER_KEYS, ...Object.keys(plainKeys)];
@@ -393,8 +395,9 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   ];
   const scenario = isTest ? completedTest(draft) : draft;
   const { warnings: unfit, ...suggested } = readSuggestion(document['suggestion'], draft, context);
-  const whole = { ...scenario, ...bugsAndExpectations, ...suggested };
-  return { scenario: whole, parts, instances, warnings: [...all, ...unfit] };
+  const { warnings: unset, ...sliders } = readSliders(reader, document, draft, registry);
+  const whole = { ...scenario, ...bugsAndExpectations, ...suggested, ...sliders };
+  return { scenario: whole, parts, instances, warnings: [...all, ...unfit, ...unset] };
 }
 
 /** Deeper than any key of the short form; an alias of YAML can make a document endless. */

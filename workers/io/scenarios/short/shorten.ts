@@ -1,4 +1,6 @@
 /** Writes any scenario in the short form. Each key gets the shortest spelling that expands to the same run. */
+import { writtenSliders } from '../../../core/model/presentation/slider.ts';
+import { generalParameters } from '../general-settings.ts';
 import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
 import type { NamedStep } from '../../../core/model/presentation/key-steps.ts';
 import type { LessonAction } from '../../../core/model/presentation/lesson.ts';
@@ -201,6 +203,9 @@ function fromFullForm(scenario: Scenario, registry: Registry): JsonObject {
     ),
     ...(scenario.overdueAfter !== undefined && { overdueAfter: duration(scenario.overdueAfter) }),
     ...picked(scenario, ['expect', 'allows', 'view']),
+    ...(scenario.sliders && {
+      sliders: writtenSliders(scenario.sliders, [...scenario.parameters, ...generalParameters]),
+    }),
     ...(scenario.suggestion && { suggestion: writtenSuggestion(scenario.suggestion, scenario, registry) }),
   };
 }

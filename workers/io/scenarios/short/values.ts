@@ -11,7 +11,7 @@ import {
   type Settings,
   type Shape,
 } from '../../../core/model/setting.ts';
-import { isNumeric, quantityOf, readSettingNumber, writeQuantity } from '../../../core/model/units.ts';
+import { isNumeric, quantityOf, readSettingNumber, writeQuantity, type TypedRange } from '../../../core/model/units.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { ShortError } from '../../text/short-error.ts';
 import { shown, InputError } from '../../text/input-error.ts';
@@ -27,12 +27,13 @@ const keyOf = (path: Path): string => path.findLast((step) => typeof step === 's
 export const mayBeUnlimited = ({ maximum }: Range, key: string): boolean =>
   maximum !== undefined && ['workers', 'connections', 'pool', 'partitions'].includes(key.split('/')[0]!);
 
-function plainOne(range: Range, value: Json, path: Path, name: string): Json {
+function plainOne(range: TypedRange, value: Json, path: Path, name: string): Json {
   if (range.type === 'text' || range.type === 'node') {
     return typeof value === 'number' || typeof value === 'boolean' ? String(value) : value;
   }
   if (value === 'unlimited' && mayBeUnlimited(range, keyOf(path))) return range.maximum!;
-  const quantity = quantityOf(range, keyOf(path));
+  const { name: key = keyOf(path) } = range;
+  const quantity = quantityOf(range, key);
   const bare = typeof value === 'string' ? readBareNumber(value) : value;
   // In the full form a bare number is nanoseconds, which nobody means by `work: 10`.
   if (quantity === 'duration' && typeof bare === 'number' && bare > 0) {
@@ -43,7 +44,7 @@ function plainOne(range: Range, value: Json, path: Path, name: string): Json {
   if (range.list && typeof path.at(-1) === 'string' && /\d[,，]\d/.test(value)) {
     throw new InputError('settings.comma', { name, found: shown(value) });
   }
-  const number = readSettingNumber({ ...range, name: keyOf(path) }, value);
+  const number = readSettingNumber({ ...range, name: key }, value);
   // The validation that follows says what is wrong with the others.
   if (number !== null || quantity === null || hasAmbiguousComma(value)) return number ?? value;
   throw new ShortError(`short.${quantity}`, { path: name, found: shown(value) });

@@ -116,6 +116,7 @@ export const texts = {
   'warning.messages-too-large':
     'Responses of {bytes} bytes are sent at once, where TCP would begin with slow start and send segments. "transport: tcp" simulates that.',
   'warning.one-region': '"links.between" has no effect: all nodes are in one region.',
+  'warning.sliders': 'These sliders name no setting that is a number, and are left out: {names}.',
   'warning.positions': 'These "positions" belong to no part, and are ignored: {names}.',
   'warning.key-step':
     'The named key steps are not used, because this one does not occur: {step}. Each step needs a later event than the one before.',

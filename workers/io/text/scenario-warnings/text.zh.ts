@@ -101,6 +101,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.messages-too-large':
     '{bytes} 字节的响应是一次发出的，而 TCP 要分段发送并经过慢启动。用 "transport: tcp" 可以如实模拟。',
   'warning.one-region': '所有节点都在同一个地域，"links.between" 不起作用。',
+  'warning.sliders': '滑块 {names} 没有对应的数值设置，已略去。',
   'warning.positions': '"positions" 中的 {names} 不是组件，已忽略。',
   'warning.key-step': '没有采用场景指定的关键步骤，因为这一步没有发生：{step}。每一步对应的事件都必须晚于上一步。',
   'warning.target': '事件 {id} 的 target {target} 不包含 do 所指的对象，已忽略。',
