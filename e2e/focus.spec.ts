@@ -5,6 +5,7 @@ import { expect, test } from './support/test.ts';
 test('after a scenario is opened from the gallery, and after Delete, the network has the focus', async ({ page }) => {
   const network = page.getByRole('group', { name: 'Network', exact: true });
   await openGallery(page);
+  await button(page, 'Routing').click();
   await page.locator('a[href="#/routing-two-ways"]').first().press('Enter');
   await untilOpened(page);
   await expect(network).toBeFocused();

@@ -18,7 +18,7 @@ test('the brand leads from a scenario to the gallery, and a card from there to i
 });
 
 /** The cards, and the variants under them. */
-const titles = (page: Page): Locator => page.getByRole('region', { name: 'All scenarios' }).getByRole('link');
+const titles = (page: Page): Locator => page.locator('.cards').getByRole('link');
 
 for (const { name, scenarios } of kinds) {
   test(`each kind of scenario of ${name.en} opens from its address`, async ({ page }) => {
@@ -51,7 +51,7 @@ test('a topic shows its scenarios when it is chosen, with their pictures; so do 
   await expect(page.getByRole('navigation', { name: 'Topics' })).toBeHidden();
 });
 
-test('the gallery shows its topics, and a card for each scenario', async ({ page }) => {
+test('the gallery shows the course and featured scenarios, and its topics lead to all others', async ({ page }) => {
   await visit(page, '#/');
 
   await test.step('the topics are in view at once, and a card asks its scenario’s question', async () => {
@@ -60,13 +60,8 @@ test('the gallery shows its topics, and a card for each scenario', async ({ page
     await expect(page.getByRole('link', { name: title, exact: true })).toContainText(question);
   });
 
-  await test.step('each scenario is one link, named by its title', async () => {
-    await expect(titles(page)).toHaveCount(builtinScenarios.length);
-    const found = await titles(page).evaluateAll((list) =>
-      list.map((link) => ({ name: link.ariaLabel ?? link.textContent ?? '', href: link.getAttribute('href') ?? '' })),
-    );
-    expect(found.map(({ href }) => href).toSorted()).toEqual(builtinScenarios.map(({ id }) => `#/${id}`).toSorted());
-    expect(new Set(found.map(({ name }) => name)).size).toBe(found.length);
+  await test.step('about twenty scenarios follow the course', async () => {
+    await expect(page.getByRole('region', { name: 'Featured scenarios' }).getByRole('link')).toHaveCount(20);
   });
 
   await test.step('a card gets its picture when it is scrolled into view', async () => {
@@ -75,6 +70,23 @@ test('the gallery shows its topics, and a card for each scenario', async ({ page
     await expect(last.locator('svg')).toHaveCount(0);
     await last.scrollIntoViewIfNeeded();
     await expect(last.locator('svg')).toBeVisible(WORK);
+  });
+
+  await test.step('the topics lead to every scenario, each one link that is named by its title', async () => {
+    const found = [];
+    for (const { name } of kinds) {
+      await page
+        .getByRole('navigation', { name: 'Topics' })
+        .getByRole('button', { name: name.en, exact: true })
+        .click();
+      await expect(page.getByRole('heading', { level: 2 })).toContainText(name.en);
+      const links = await titles(page).evaluateAll((list) =>
+        list.map((link) => [link.getAttribute('href') ?? '', link.ariaLabel ?? link.textContent ?? '']),
+      );
+      found.push(...links);
+    }
+    const expected = builtinScenarios.map(({ id, text }) => [`#/${id}`, text.en.title]);
+    expect(found.map(String).toSorted()).toEqual(expected.map(String).toSorted());
   });
 });
 
@@ -99,6 +111,12 @@ test('the gallery finds a subject by another name', async ({ page }) => {
   await page.keyboard.press('/');
   await page.keyboard.type('pubsub');
   await expect(page.getByRole('status')).toContainText('Publish/subscribe');
+  await expect(
+    page
+      .getByRole('region', { name: /^Course/ })
+      .getByRole('link')
+      .first(),
+  ).toContainText(/publish/i);
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/message-slow-subscriber/);
 });

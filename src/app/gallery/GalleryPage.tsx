@@ -1,7 +1,9 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import type { Family } from '../../../workers/core/model/presentation/family.ts';
 import type { CourseLesson } from '../../../workers/core/model/presentation/lesson.ts';
-import type { Found } from '../../../workers/io/scenarios/search.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { featured } from '../../../workers/protocols/featured-scenarios.ts';
+import { lessonsAmong, type Found } from '../../../workers/io/scenarios/search.ts';
 import type { Simulator } from '../../../workers/service/contract.ts';
 import { TOUCH, useMedia } from '../../base/ui/useMedia.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
@@ -63,7 +65,16 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
       <main data-idle={isLoaded && kept.runs !== null}>
         {found?.scenarios.length ? null : <Topics families={families} chosen={chosen} choose={choose} />}
         {found ? (
-          <Results found={found} query={query} simulator={simulator} />
+          <>
+            <LessonCards
+              course={lessonsAmong(found, course)}
+              isFound
+              scenarios={scenarios}
+              simulator={simulator}
+              recent={kept.runs ?? []}
+            />
+            <Results found={found} query={query} simulator={simulator} />
+          </>
         ) : chosen ? (
           <ChosenCards chosen={chosen} simulator={simulator} />
         ) : (
@@ -73,11 +84,7 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
             <Recent kept={kept} simulator={simulator} />
             <MakeYourOwn />
             {isLoaded ? (
-              <section className="browse" aria-label={text('gallery.all')}>
-                {families.map((family) => (
-                  <FamilyCards key={family.id} family={family} simulator={simulator} />
-                ))}
-              </section>
+              <Featured scenarios={scenarios} simulator={simulator} />
             ) : (
               <output className="nothing">{text('gallery.loading')}</output>
             )}
@@ -108,13 +115,27 @@ function GalleryBar({ children }: { readonly children: ReactNode }): ReactNode {
   );
 }
 
+type FeaturedProps = { readonly scenarios: readonly Scenario[]; readonly simulator: Simulator };
+
+function Featured({ scenarios, simulator }: FeaturedProps): ReactNode {
+  const text = useText();
+  const shown = featured.flatMap((id) => scenarios.filter((scenario) => scenario.id === id));
+  return (
+    <section aria-label={text('gallery.featured')}>
+      <h2>
+        {text('gallery.featured')} <span>{text('gallery.featured.lead', { count: scenarios.length })}</span>
+      </h2>
+      <ScenarioCards scenarios={shown} simulator={simulator} />
+    </section>
+  );
+}
+
 function ChosenCards({ chosen, simulator }: { readonly chosen: Chosen; readonly simulator: Simulator }): ReactNode {
   const language = useLanguage();
+  if (chosen.name === chosen.family.name) return <FamilyCards family={chosen.family} simulator={simulator} />;
   return (
     <>
-      <h2>
-        {chosen.name[language]} <span>{chosen.lead?.[language]}</span>
-      </h2>
+      <h2>{chosen.name[language]}</h2>
       <ScenarioCards scenarios={chosen.scenarios} simulator={simulator} />
     </>
   );

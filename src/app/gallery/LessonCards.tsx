@@ -13,6 +13,8 @@ type Props = {
   readonly scenarios: readonly Scenario[];
   readonly simulator: Simulator;
   readonly recent: readonly RecentRun[];
+  /** The lessons are those that a search has found. */
+  readonly isFound?: boolean;
 };
 
 function progressText({ steps }: CourseLesson, progress: LessonProgress | undefined, text: Translate): string {
@@ -40,18 +42,18 @@ function NextLesson({ course, recent }: Pick<Props, 'course' | 'recent'>): React
 }
 
 /** The course, with each lesson's progress in this browser. At the course's own URL, all lessons are shown. */
-export function LessonCards({ course, scenarios, simulator, recent }: Props): ReactNode {
+export function LessonCards({ course, scenarios, simulator, recent, isFound = false }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   const expanded = useHash() === COURSE_HASH;
   if (course.length === 0) return null;
   return (
-    <section className={classes('starts course', { expanded })} aria-labelledby="course">
+    <section className={classes('starts course', { expanded: expanded || isFound })} aria-labelledby="course">
       <header>
         <h2 id="course">
           {text('gallery.course')} <span>{text('gallery.course.lead')}</span>
         </h2>
-        <NextLesson course={course} recent={recent} />
+        {isFound ? null : <NextLesson course={course} recent={recent} />}
       </header>
       <ul>
         {course.map((lesson) => {

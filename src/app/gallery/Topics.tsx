@@ -9,7 +9,6 @@ import { useLanguage, useText } from '../../base/i18n/text.ts';
 export type Chosen = {
   readonly family: Family;
   readonly name: InEachLanguage;
-  readonly lead?: InEachLanguage;
   readonly scenarios: readonly Scenario[];
 };
 
@@ -37,11 +36,9 @@ export function Topics({ families, chosen, choose }: Props): ReactNode {
     <nav className="topics" aria-label={text('gallery.topics')}>
       <div>
         <button type="button" aria-pressed={chosen === null} onClick={() => choose(null)}>
-          {text('gallery.topics.all')}
+          {text('gallery.topics.start')}
         </button>
-        {families.map((family) =>
-          buttonFor({ family, name: family.name, lead: family.question, scenarios: family.scenarios }),
-        )}
+        {families.map((family) => buttonFor({ family, name: family.name, scenarios: family.scenarios }))}
       </div>
       {chosen ? <div className="within">{topicsOf(chosen.family).map(buttonFor)}</div> : null}
     </nav>

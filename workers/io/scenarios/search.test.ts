@@ -36,6 +36,7 @@ test.each([
   ['后退N帧', 'algorithm-go-back-n'],
   ['云计算', 'system-late-autoscaler'],
   ['大数据', 'broker-partitions'],
+  ['thundering herd', 'system-cache-stampede'],
   ['Charles', 'message-post'],
 ])('"%s" finds %s first', (query, id) => {
   expect(idsFor(query)[0]).toBe(id);

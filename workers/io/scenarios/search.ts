@@ -1,6 +1,7 @@
 /** The one index of the built-in scenarios, for the gallery, the palette and `netsplit list --search`. */
 import MiniSearch, { type SearchOptions, type SearchResult } from 'minisearch';
 import type { Family } from '../../core/model/presentation/family.ts';
+import type { CourseLesson } from '../../core/model/presentation/lesson.ts';
 import type { Topic } from '../../core/model/presentation/topic.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 
@@ -18,6 +19,14 @@ export function scenariosOf({ scenarios: ids, protocol }: Topic, { scenarios }: 
   const named = ids.flatMap((id) => scenarios.filter((scenario) => scenario.id === id));
   const running = scenarios.filter(({ processes }) => processes.some((process) => process.protocol === protocol));
   return [...new Set([...named, ...running])];
+}
+
+/** A lesson counts as found only if its scenario is among this many of the best. */
+const LEADING = 6;
+
+/** The lessons on the best scenarios of a search, the best first. */
+export function lessonsAmong({ scenarios }: Found, course: readonly CourseLesson[]): readonly CourseLesson[] {
+  return scenarios.slice(0, LEADING).flatMap(({ id }) => course.filter(({ scenario }) => scenario === id));
 }
 
 function namesOf({ name, aliases }: Topic): readonly string[] {

@@ -16,6 +16,12 @@ export const topics: readonly Topic[] = [
     listed: true,
   },
   {
+    name: { en: 'Thundering herd', zh: '惊群' },
+    aliases: 'herd effect, 惊群效应',
+    scenarios: ['system-cache-stampede'],
+    listed: true,
+  },
+  {
     name: { en: 'Cascading failure', zh: '级联故障' },
     aliases: 'metastable failure, retry amplification, circuit breaker, load shedding, 亚稳态, 雪崩, 熔断, 重试放大',
     scenarios: ['system-metastable', 'system-retry-amplification'],

@@ -1,0 +1,23 @@
+/** The scenarios that the gallery begins with, after the course: from many families, and no two with a like picture. */
+export const featured: readonly string[] = [
+  'routing-abilene',
+  'raft-wrong-side',
+  'balance-unequal',
+  'system-checkout',
+  'message-slow-start',
+  'routing-fat-tree',
+  'broker-lag',
+  'commit-blocked',
+  'routing-count-to-infinity',
+  'paxos-two-proposers',
+  'system-cache-stampede',
+  'message-storm',
+  'application-file-sharing',
+  'algorithm-chord',
+  'routing-leak',
+  'broker-prefetch',
+  'application-lost-write',
+  'algorithm-go-back-n',
+  'message-page-load',
+  'maelstrom-tree',
+];
