@@ -3,7 +3,9 @@ import { expect, test } from 'vitest';
 import { textInLanguage } from '../core/model/presentation/lesson.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { isSameJson } from '../core/util/canonical.ts';
-import { builtinScenarios } from './registry.ts';
+import { applySettings } from '../io/scenarios/settings.ts';
+import { warningsOf } from '../io/scenarios/warnings.ts';
+import { builtinScenarios, registry } from './registry.ts';
 
 const FAULTS_AND_REPAIRS = ['crash', 'restart', 'cut', 'partition', 'restore', 'heal', 'drop', 'drop-message'];
 
@@ -34,4 +36,14 @@ test('a button offers what the run does by itself only at another time, and says
     return isOwn && !/\d s\b|from the start/.test(textInLanguage('en', label));
   });
   expect(repeated).toEqual([]);
+});
+
+test('a button that changes settings brings no warning about them', () => {
+  const warned = builtinScenarios.flatMap((scenario) => {
+    if (!scenario.suggestion?.set) return [];
+    const known = warningsOf(scenario, registry);
+    const after = warningsOf(applySettings(scenario, scenario.suggestion, registry), registry);
+    return after.filter((each) => !known.some((old) => isSameJson(old, each))).map((each) => [scenario.id, each]);
+  });
+  expect(warned).toEqual([]);
 });

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
+import { SECOND } from '../../../workers/core/model/time.ts';
 import { knownByIdentifiers } from '../../run/settings/catalogue.ts';
 import { formatDuration, formatNumber } from '../../base/i18n/format.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
@@ -112,7 +113,11 @@ function describeRange(parameter: Parameter, text: Translate): string {
   return parts.filter(Boolean).join(text('parameters.then'));
 }
 
-function writeBounds({ type, minimum, maximum }: Parameter): string {
+/** A maximum from here on only protects the simulator, and is said when a value exceeds it. */
+const FAR = { duration: 3600 * SECOND, other: 100_000 };
+
+function writeBounds({ type, minimum, maximum: limit = Infinity }: Parameter): string {
+  const maximum = limit < FAR[type === 'duration' ? type : 'other'] ? limit : undefined;
   const write = type === 'duration' ? formatDuration : formatNumber;
   const from = minimum ?? (type === 'duration' ? 0 : undefined);
   if (from === undefined) return maximum === undefined ? '' : `≤ ${write(maximum)}`;

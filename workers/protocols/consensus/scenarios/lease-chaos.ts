@@ -53,7 +53,7 @@ export const leaseChaos = raftScenario({
   },
   suggestion: {
     label: { en: 'Read without a lease', zh: '不用租约读取' },
-    set: { reads: 'read-index' },
+    set: { reads: 'read-index', clockDriftBound: 0 },
     answer: {
       en: 'A round trip. Without a lease the leader first asks a majority, so a typical request takes {delayP50Ms} instead of {before.delayP50Ms}.',
       zh: '一次往返。没有租约，领导者要先询问多数派，请求的典型时延从 {before.delayP50Ms} 变成 {delayP50Ms}。',
