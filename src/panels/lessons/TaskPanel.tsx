@@ -9,6 +9,7 @@ import { actionsOn } from '../../run/actions/actions.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
+import { slidersOf } from '../../run/settings/sliders.ts';
 import type { Session } from '../../run/state/types.ts';
 import { changedValues, formValuesOf } from '../settings/form-values.ts';
 import { describeParameter } from '../settings/groups.ts';
@@ -18,7 +19,6 @@ import { Keys } from '../timeline/Transport.tsx';
 import { attemptIn } from './branches.ts';
 import { lessonController } from './controller.ts';
 import { actionName, verdictText, Words } from './Words.tsx';
-import { slidersOf } from '../sliders/declared.ts';
 import '../settings/settings.css';
 
 /** The duration of the playback to a task's goal (ms). */

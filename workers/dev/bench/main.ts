@@ -30,6 +30,7 @@ import { benchRouting } from './routing.ts';
 import { benchSeek } from './seek.ts';
 import { benchShortestPaths } from './shortest-paths.ts';
 import { benchSizes } from './sizes.ts';
+import { benchSliders } from './sliders.ts';
 import { benchWire } from './wire.ts';
 
 const parts: readonly {
@@ -65,6 +66,7 @@ const parts: readonly {
   { name: 'hunt-switches', title: 'Built-in bug switches: the first seed that fails', run: benchBugSwitches },
   { name: 'linearizability', title: 'Linearizability of 10,000 operations', run: benchLinearizability },
   { name: 'seek', title: 'Seek', run: benchSeek },
+  { name: 'sliders', title: 'From a slider’s value to its picture, in the course', run: benchSliders },
   { name: 'wire', title: 'Messages as bytes', run: benchWire },
   { name: 'sizes', title: 'Each protocol at its limit', run: benchSizes },
   // Last: the large graphs that it leaves behind slow down the collection of garbage for whoever comes after.

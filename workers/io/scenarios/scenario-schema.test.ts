@@ -14,8 +14,8 @@ test('public/schema/scenario.schema.json says what scenario-schema.ts says (NETS
   const schema = toJsonSchema(scenarioSchema, {
     target: 'draft-2020-12',
     definitions: { intervention: interventionSchema },
-    // JSON has no infinite numbers.
-    ignoreActions: ['finite'],
+    // JSON has no infinite numbers, and a schema cannot compare a slider's two ends.
+    ignoreActions: ['finite', 'check'],
     // Any JSON value: what a protocol's configuration or request holds is said by its protocol, below.
     overrideSchema: ({ valibotSchema }) => (valibotSchema.type === 'custom' ? {} : undefined),
   });
