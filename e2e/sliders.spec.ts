@@ -1,0 +1,45 @@
+// Sliders under the picture: dragged with a real mouse, moved by keys, and pinned in a system.
+import type { Locator, Page } from 'playwright/test';
+import { button, network, now, openScenario, reload, settle, undoButton, WORK } from './support/person.ts';
+import { expect, test } from './support/test.ts';
+
+const slider = (page: Page, name: string): Locator => page.getByRole('slider', { name, exact: true });
+
+/** Moves the mouse to a share of the track. */
+async function pointAt(track: Locator, share: number): Promise<void> {
+  const { x, y, width, height } = (await track.boundingBox())!;
+  await track.page().mouse.move(x + share * width, y + height / 2, { steps: 4 });
+}
+
+test('the picture follows a held slider at the same moment, and one Undo takes the drag back', async ({ page }) => {
+  await openScenario(page, 'balance-round-robin', '0.5 s');
+  const rate = slider(page, 'Requests');
+  const [before, box] = [await now(page), await network(page).boundingBox()];
+  await pointAt(rate, 0.5);
+  await page.mouse.down();
+  await pointAt(rate, 1);
+  await expect.poll(async () => (await now(page)).event, WORK).toBeGreaterThan(2 * before.event);
+  expect([(await now(page)).time, await network(page).boundingBox()]).toEqual([before.time, box]);
+  await page.mouse.up();
+  await settle(page);
+  await expect(rate).toHaveAttribute('aria-valuetext', '400/s');
+  await page.keyboard.press('Control+z');
+  await expect(rate).toHaveAttribute('aria-valuetext', '100/s');
+  await settle(page);
+  expect(await now(page)).toEqual(before);
+  await expect(undoButton(page)).toBeDisabled();
+});
+
+test('a pinned setting is a slider that keys move, and both are there after a reload', async ({ page }) => {
+  await openScenario(page, 'system-connection-pool');
+  await button(page, 'Parts').click();
+  await page.locator('[data-part=api]').click({ position: { x: 12, y: 12 } });
+  await button(page, 'Pin as a slider: Instances').click();
+  const instances = page.getByRole('slider', { name: /^api.*instances$/i });
+  await expect(instances).toHaveAttribute('aria-valuetext', '2', WORK);
+  await instances.press('ArrowRight');
+  await expect(page.locator('[data-part=api]')).toHaveAccessibleName(/×3/, WORK);
+  await settle(page);
+  await reload(page);
+  await expect(instances).toHaveAttribute('aria-valuetext', '3');
+});
