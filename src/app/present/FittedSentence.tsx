@@ -1,7 +1,7 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 
 /** The letters of a long sentence shrink through these shares of their size, so that the picture keeps its own. */
-const SHARES = [1, 0.86, 0.75];
+const SHARES = [1, 0.86, 0.72];
 
 /** What still overflows can be scrolled, and only then is a tab stop. */
 function fit(box: HTMLElement): void {

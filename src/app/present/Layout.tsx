@@ -62,7 +62,7 @@ export function Layout(props: Props): ReactNode {
         <Picture session={session} pair={pair} hasInspector={hasInspector} />
         {props.hasSliders === false ? null : <Sliders session={session} />}
         <div className="slidecontrols">{controls}</div>
-        {embedding && warnings?.length ? <Warnings warnings={warnings} /> : null}
+        {warnings?.length ? <Warnings warnings={warnings} /> : null}
         <ProblemBanner session={session} />
         <Computing session={session} />
       </div>

@@ -15,6 +15,7 @@ import type { ScreenProps } from '../shell/ScenarioScreen.tsx';
 import { PresentedRun } from './PresentedRun.tsx';
 import { presenting } from './presenting.ts';
 import { useScaledSize } from './useScaledSize.ts';
+import { keepFocus } from '../shell/keep-focus.ts';
 import './present.css';
 
 const PresentedLesson = lazyComponent(() => import('./PresentedLesson.tsx'), 'PresentedLesson');
@@ -32,6 +33,7 @@ export function PresentScreen(props: ScreenProps): ReactNode {
   // Of an embed only a lesson is saved, to keep the learner's answers. A figure always opens in its authored state.
   useLayoutEffect(() => (embedding && !isLesson ? undefined : startAutosave(first, pair)), [isLesson, first, pair]);
   useEffect(() => writePlayheadAttributes(main.current!, session), [session]);
+  useEffect(() => (embedding ? undefined : keepFocus(main.current!, false)), []);
   useEffect(() => {
     if (!embedding) return undefined;
     const pauseOutOfView = watchInView((isInView) => isInView || first.player.pause());

@@ -16,6 +16,9 @@ import { longNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import type { Outcome } from './useOutcome.ts';
 import { usePlayheadTest } from './usePlayheadTest.ts';
+import { useStore } from 'zustand';
+import { describeChange } from '../../panels/answer/Change.tsx';
+import { valueOf } from '../../panels/answer/useBranchAnswer.ts';
 
 type Props = { readonly session: Session };
 
@@ -39,7 +42,7 @@ export function KeyStepSentence({ session, step }: Props & { readonly step: KeyS
       {step.inRunB ? (
         <KeyStepSentence session={session} step={step.inRunB} />
       ) : (
-        <span className="reason">{keepUnits(keyStepText(step.reason, names))}</span>
+        <small>{keepUnits(keyStepText(step.reason, names))}</small>
       )}
     </>
   );
@@ -51,11 +54,12 @@ export function OutcomeSentence({ session, outcome }: Props & { readonly outcome
   const { followed, answers } = outcome;
   // Without its label, the end of the run would be taken for the moment on the stage.
   const isEarly = usePlayheadTest(session, ({ time }) => time < outcome.shownAt);
-  if (outcome.isPending) return <span className="reason">{text('answer.working')}</span>;
   const reasons = followed?.reasons.map((reason) => keyStepText(reason, longNames(session))) ?? [];
   return (
     <>
-      {isEarly ? <span className="reason">{text('answer.final')}</span> : null}
+      <Cause session={session} outcome={outcome} />
+      {outcome.isPending ? text('answer.working') : null}
+      {isEarly && !outcome.isPending ? <span className="muted">{text('answer.final')}</span> : null}
       {followed ? keepUnits([followed.verdict[language], ...reasons].join(language === 'en' ? ' ' : '')) : null}
       {answers.map(({ session: run, letter, answer }) => (
         <NamesContext key={letter} value={longNames(run)}>
@@ -66,6 +70,17 @@ export function OutcomeSentence({ session, outcome }: Props & { readonly outcome
       ))}
     </>
   );
+}
+
+/** What an outcome answers: the question that its author has written it for, or else the user's change. */
+function Cause({ session, outcome }: Props & { readonly outcome: Outcome }): ReactNode {
+  const language = useLanguage();
+  const { session: changed = session, answer } = outcome.answers[0] ?? {};
+  const branch = useStore(changed.store, (state) => state.branch);
+  const question = changed.store.getState().info.scenario.text[language].try;
+  const value = valueOf(answer);
+  const change = branch === 0 ? '' : describeChange(changed, branch, value);
+  return <small>{keepUnits(value?.written ? question : change)}</small>;
 }
 
 /** The event under the playhead. While the run plays, each sentence stays long enough to be read. */

@@ -1,8 +1,8 @@
 import { useSyncExternalStore } from 'react';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 
-/** The least size at which the screen is laid out (px). At 1280 × 720 a label of 12 px comes to 20 px. */
-const LEAST = { width: 768, height: 432 };
+/** The least size at which the screen is laid out (px). At 1280 × 720 a label of 11 px comes to 20 px. */
+const LEAST = { width: 704, height: 396 };
 
 function subscribe(changed: () => void): () => void {
   addEventListener('resize', changed);

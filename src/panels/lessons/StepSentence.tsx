@@ -34,7 +34,7 @@ export function StepSentence({ session, loaded, progress }: Props): ReactNode {
       {task ? <b className="yourturn">{text('lesson.your-turn')} </b> : null}
       <Words session={session} text={says} slots={slots} />
       <RunChanges session={session} loaded={loaded} progress={progress} />
-      {problem ? <span className="reason"> {problemText(problem)}</span> : null}
+      {problem ? <small>{problemText(problem)}</small> : null}
     </>
   );
 }
@@ -63,5 +63,5 @@ function RunChanges({ session, loaded, progress: { step, responses } }: Props): 
       text('lesson.changes.solution', { actions: list(solution.map((each) => each.do)) }),
     own.length > 0 && text('lesson.changes.step', { actions: list(own) }),
   ].filter(Boolean);
-  return said.length > 0 ? <span className="reason"> {said.join(' ')}</span> : null;
+  return said.length > 0 ? <small>{said.join(' ')}</small> : null;
 }

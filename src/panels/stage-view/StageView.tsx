@@ -23,7 +23,7 @@ import './stage-view.css';
 import './views.css';
 
 /** The least height of Present's picture for a network with a view that needs height (px). */
-const PRESENTED_HEIGHT_MIN = 240;
+const PRESENTED_HEIGHT_MIN = 220;
 /** The least height of a phone's stage for a network above a view (px). */
 const SHARED_HEIGHT_MIN = 350;
 const TALL_SHARED_HEIGHT_MIN = 460;
