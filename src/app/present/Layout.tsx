@@ -39,6 +39,7 @@ type Props = ScreenProps &
 /** The one layout of Present. */
 export function Layout(props: Props): ReactNode {
   const { session, pair, title, steps, exit, sentence, controls, items = [], hasInspector = false } = props;
+  const text = useText();
   const warnings = useStore(session.store, (state) => state.info.warnings);
   const exportedCaption = useStore(session.store, (state) => state.exportedCaption);
   usePresentKeys(session, { next: props.next, back: props.back, leave: embedding ? null : exit.leave });
@@ -58,6 +59,7 @@ export function Layout(props: Props): ReactNode {
         )}
       </header>
       <div className="slidesheet">
+        <h2 className="unseen">{text('present.picture')}</h2>
         {embedding?.metrics ? <LiveMetrics session={session} /> : null}
         <Picture session={session} pair={pair} hasInspector={hasInspector} />
         {props.hasSliders === false ? null : <Sliders session={session} />}

@@ -6,5 +6,6 @@ export const texts = {
   'present.back': 'Back',
   'present.place': 'Step {step} of {steps}',
   'present.go-to': 'Go to step {step}',
+  'present.picture': 'Picture',
   'present.full-screen': 'Full screen',
 } as const;

@@ -5,5 +5,6 @@ export const texts = {
   'present.back': '上一步',
   'present.place': '第 {step} 步，共 {steps} 步',
   'present.go-to': '跳到第 {step} 步',
+  'present.picture': '图示',
   'present.full-screen': '全屏',
 };

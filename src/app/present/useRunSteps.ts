@@ -5,7 +5,7 @@ import { changesRun, type Suggestion } from '../../../workers/core/model/present
 import { performSuggestion, untouchedBranch } from '../../panels/answer/perform-suggestion.ts';
 import { useKeySteps } from '../../panels/key-steps/useKeySteps.ts';
 import { useRuns } from '../../run/state/runs.ts';
-import type { KeyStepControls, Session, SessionState } from '../../run/state/types.ts';
+import type { Session, SessionState } from '../../run/state/types.ts';
 import type { Steps } from './Layout.tsx';
 import type { Outcome } from './useOutcome.ts';
 import type { Moves } from './usePresentKeys.ts';
@@ -31,94 +31,121 @@ async function takeSuggestion(runs: readonly Session[], suggestion: Suggestion):
   player.pause();
 }
 
-function takeBackSuggestion(runs: readonly Session[]): void {
+function takeBackSuggestion(runs: readonly Session[], askAgain: () => void): void {
   for (const run of runs) {
     run.switchBranch(untouchedBranch(run.store.getState()));
     run.store.setState({ suggestedBranch: undefined });
   }
+  askAgain();
 }
 
-function originOf({ branch, suggestedBranch }: SessionState): 'suggestion' | 'user' | 'scenario' {
+/** Who has made a run what it is. */
+type Origin = 'scenario' | 'suggestion' | 'user';
+
+function originOf({ branch, suggestedBranch }: SessionState): Origin {
   if (branch === suggestedBranch) return 'suggestion';
   return branch === 0 ? 'scenario' : 'user';
 }
 
-/** Who has made the runs what they are. */
-function useOrigin(runs: readonly Session[]): ReturnType<typeof originOf> {
+function useOrigin(runs: readonly Session[]): Origin {
   const inA = useStore(runs[0]!.store, originOf);
   return useStore(runs.at(-1)!.store, originOf) === 'user' ? 'user' : inA;
 }
 
-/** @returns a function that goes to a key step, as soon as the worker has found the steps */
-function useGoToKeyStep(controls: KeyStepControls | undefined): (at: number) => void {
+/** @returns a function that goes to a key step, or with Infinity to the last, as soon as the worker has found them */
+function useGoToKeyStep(keySteps: SessionState['keySteps']): (at: number) => void {
   const [wanted, want] = useState<number | null>(null);
   useEffect(() => {
-    if (wanted === null || !controls) return;
-    controls.goTo(wanted);
+    if (wanted === null || !keySteps) return;
+    keySteps.controls.goTo(wanted === Infinity ? keySteps.steps.length - 1 : wanted);
     want(null);
-  }, [wanted, controls]);
+  }, [wanted, keySteps]);
   return want;
 }
 
+type Position = {
+  /** Where the playhead is among the steps; 0 is before the first key step. */
+  readonly step: number;
+  /** Whether it is at that step, and not beyond it. */
+  readonly isAtStep: boolean;
+};
+
+function usePosition(session: Session, origin: Origin): Position {
+  const keyStep = useStore(session.store, (now) => now.keyStep ?? -1);
+  const isAtStep = useStore(session.store, (now) => now.showsKeyStep === true || now.isPassing === true);
+  // A run may open after its first key steps.
+  const isAtOpening = usePlayheadTest(session, () => origin === 'scenario' && standsAtOpening(session));
+  return { step: !isAtStep && (keyStep <= 0 || isAtOpening) ? 0 : keyStep + 1, isAtStep };
+}
+
+/** The last move by Back or Next. `isAtEnd`: to a question, or to an answer without key steps, which have no place in the run. */
+type Move = { readonly runs: string; readonly isAtEnd: boolean };
+
+const keyOf = (runs: readonly Session[]): string =>
+  runs.map(({ store }) => `${store.getState().branch} ${originOf(store.getState())}`).join();
+
 /**
  * A run's steps in Present: its description, its key steps and its question. Next then takes the question's action, and
- * leads through the key steps of that action to the answer. An action of the user's own is answered at once.
+ * leads through the key steps of that action to the answer. A change of the user's own is answered at once.
  */
 export function useRunSteps(session: Session, outcome: Outcome): RunSteps {
   const runs = useRuns(session).map((run) => run.session);
-  const { store } = runs[0]!;
-  const { steps = [], controls } = useKeySteps(outcome.actedAt, outcome.inEach, outcome.followed, outcome.only) ?? {};
-  const goToKeyStep = useGoToKeyStep(controls);
-  const keyStep = useStore(store, (now) => now.keyStep ?? -1);
-  const isAtKeyStep = useStore(store, (now) => now.showsKeyStep === true || now.isPassing === true);
+  const keySteps = useKeySteps(outcome.actedAt, outcome.inEach, outcome.followed, outcome.only);
+  const goToKeyStep = useGoToKeyStep(keySteps);
   const origin = useOrigin(runs);
-  const isAtOpening = usePlayheadTest(runs[0]!, () => standsAtOpening(runs[0]!));
-  // A question, and an answer without key steps, have no place in the run. They last until the run changes.
-  const place = `${origin} ${runs.map((run) => run.store.getState().branch).join()}`;
-  const [endedIn, setEndedIn] = useState<string | null>(null);
+  const position = usePosition(runs[0]!, origin);
+  const [lastMove, setMove] = useState<Move | null>(null);
   const [isTaking, setTaking] = useState(false);
+  const playing = useStore(session.store, (now) => now.playing);
 
-  const suggestion = origin === 'scenario' ? suggestionOf(runs) : undefined;
-  const hasAnswer = outcome.actedAt !== null && !suggestion;
+  const move = lastMove?.runs === keyOf(runs) ? lastMove : null;
+  const suggestion = suggestionOf(runs);
+  const end = endOf(origin, suggestion, outcome);
   // The key steps of two runs that are compared would give the answer away.
-  const listed = suggestion && !changesRun(suggestion) ? [] : steps;
-  const count = 1 + listed.length + (suggestion || hasAnswer ? 1 : 0);
-  // A run may open after its first key steps.
-  const isAtStart = !isAtKeyStep && (keyStep <= 0 || (origin === 'scenario' && isAtOpening));
-  const current = endedIn === place ? count - 1 : isAtStart || listed.length === 0 ? 0 : keyStep + 1;
-  const goTo = (step: number): void => {
-    const hasPlace = step <= listed.length || (hasAnswer && listed.length > 0) || !controls;
-    setEndedIn(hasPlace ? null : place);
-    if (hasPlace) goToKeyStep(step - 1);
-    else if (hasAnswer) outcome.show();
+  const asksAtOnce = suggestion !== undefined && !changesRun(suggestion);
+  const steps = end === 'question' && asksAtOnce ? [] : (keySteps?.steps ?? []);
+  const last = steps.length + (end ? 1 : 0);
+  const current = move?.isAtEnd ? last : Math.min(position.step, steps.length && last);
+
+  const ask = (): void => {
+    setMove({ runs: keyOf(runs), isAtEnd: true });
+    goToKeyStep(asksAtOnce ? -1 : Infinity);
   };
-  const take = async (taken: Suggestion): Promise<void> => {
+  const goTo = (step: number): void => {
+    const isAtEnd = Boolean(keySteps) && step > steps.length && (end === 'question' || steps.length === 0);
+    if (isAtEnd && end === 'question') return ask();
+    setMove({ runs: keyOf(runs), isAtEnd });
+    return isAtEnd ? outcome.show() : goToKeyStep(step - 1);
+  };
+  const take = async (): Promise<void> => {
     setTaking(true);
-    await takeSuggestion(runs, taken).finally(() => setTaking(false));
-    setEndedIn(null);
+    await takeSuggestion(runs, suggestion!).finally(() => setTaking(false));
     goToKeyStep(0);
   };
-  const ask = (): void => {
-    takeBackSuggestion(runs);
-    setEndedIn(`scenario ${runs.map((run) => untouchedBranch(run.store.getState())).join()}`);
-  };
-  const forward = (): (() => void) | null => {
+  const chooseNext = (): Moves['next'] => {
     if (isTaking) return () => {};
-    if (current < count - 1 || !controls) return () => goTo(current + 1);
-    if (suggestion) return () => void take(suggestion);
-    return count === 1 ? () => session.player.step(1) : null;
+    if (current < last || !keySteps) return () => goTo(current + 1);
+    if (end === 'question') return () => void take();
+    // A run with nothing to tell goes by events.
+    return last === 0 ? () => session.player.step(1) : null;
   };
-  const backward = (): (() => void) | null => {
-    if (origin === 'suggestion' && current <= 1) return ask;
-    if (current > 0) return () => goTo(isAtKeyStep || endedIn === place ? current - 1 : current);
-    return count === 1 ? () => session.player.step(-1) : null;
+  const chooseBack = (): Moves['back'] => {
+    if (origin === 'suggestion' && current <= 1) return () => takeBackSuggestion(runs, ask);
+    if (current > 0) return () => goTo(position.isAtStep || move?.isAtEnd ? current - 1 : current);
+    return last === 0 ? () => session.player.step(-1) : null;
   };
   const chooseSubject = (): Subject => {
-    if (isTaking) return 'question';
-    if (endedIn === place) return suggestion ? 'question' : 'answer';
-    if (isAtKeyStep && current > 0) return listed[current - 1] ?? 'answer';
-    if (origin === 'suggestion' && current === 0) return 'question';
-    return origin === 'user' && hasAnswer ? 'answer' : 'run';
+    if (isTaking || (origin === 'suggestion' && current === 0)) return 'question';
+    const isOwn = origin === 'user' && end === 'answer';
+    if (end && (move?.isAtEnd || (isOwn && !move && !playing))) return end;
+    if (position.isAtStep && current > 0) return steps[current - 1] ?? 'answer';
+    return isOwn ? 'answer' : 'run';
   };
-  return { count, current, goTo, next: forward(), back: backward(), subject: chooseSubject() };
+  return { count: last + 1, current, goTo, next: chooseNext(), back: chooseBack(), subject: chooseSubject() };
+}
+
+/** What follows the key steps. */
+function endOf(origin: Origin, suggestion: Suggestion | undefined, { actedAt }: Outcome): 'question' | 'answer' | null {
+  if (suggestion && origin === 'scenario') return 'question';
+  return actedAt === null ? null : 'answer';
 }
