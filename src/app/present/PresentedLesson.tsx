@@ -9,7 +9,7 @@ import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
 import type { MenuItem } from '../../base/ui/Menu.tsx';
 import { hasChanges } from '../../panels/lessons/branches.ts';
-import { lessonController, type LoadedLesson } from '../../panels/lessons/controller.ts';
+import { lessonController, type LessonController, type LoadedLesson } from '../../panels/lessons/controller.ts';
 import { Choices } from '../../panels/lessons/Choices.tsx';
 import { ResultDialog, Score } from '../../panels/lessons/Result.tsx';
 import { StepSentence } from '../../panels/lessons/StepSentence.tsx';
@@ -33,7 +33,7 @@ export function PresentedLesson(props: ScreenProps): ReactNode {
   const text = useText();
   const language = useLanguage();
   const [controller] = useState(() => lessonController(session));
-  const { loaded: known, problem, isRevealed } = useStore(controller.store);
+  const { loaded: known, problem } = useStore(controller.store);
   const progress = useStore(session.store, (state) => state.lesson?.progress ?? noProgress);
   const loaded = known && progress.step < known.plan.length ? known : null;
   const [isSaving, setSaving] = useState(false);
@@ -41,8 +41,6 @@ export function PresentedLesson(props: ScreenProps): ReactNode {
   const steps = loaded?.lesson.steps ?? [];
   const departure = useDeparture(session, loaded, step);
   useLessonView(session, loaded, step);
-  const isAsking = steps[step]?.question !== undefined && !isRevealed;
-  const isAtEnd = step === steps.length - 1 && !isAsking;
   const said = loaded && { session, loaded, progress };
   return (
     <>
@@ -50,11 +48,7 @@ export function PresentedLesson(props: ScreenProps): ReactNode {
         {...props}
         title={loaded ? textInLanguage(language, loaded.lesson.title) || text('lesson.untitled') : ''}
         steps={{ count: steps.length, current: step, goTo: (to) => void controller.goTo(to) }}
-        next={isAtEnd ? null : () => void controller.next()}
-        back={
-          departure ? () => void controller.goTo(step) : step > 0 || isRevealed ? () => void controller.back() : null
-        }
-        onward={isAtEnd && loaded?.next ? <NextLesson lesson={loaded.next} /> : undefined}
+        {...movesOf(controller, step, departure)}
         exit={{ name: text('lesson.leave'), leave: () => leave(session) }}
         items={said ? listItems(said, text, () => setSaving(true)) : []}
         hasInspector={needsInspector(steps[step]?.task)}
@@ -77,6 +71,18 @@ type StepProps = { readonly session: Session; readonly loaded: LoadedLesson; rea
 
 /** How the picture has left what the step's sentence describes: by a change of the run, or by playing on. */
 type Departure = 'changed' | 'played' | null;
+
+/** Back first returns to a step that the picture has left. */
+function movesOf(controller: LessonController, step: number, departure: Departure) {
+  const { loaded, isRevealed } = controller.store.getState();
+  const isAtEnd = step + 1 === loaded?.plan.length && (isRevealed || !loaded.plan[step]?.answer);
+  const back = (): void => void (departure ? controller.goTo(step) : controller.back());
+  return {
+    next: isAtEnd ? null : () => void controller.next(),
+    back: departure || step > 0 || isRevealed ? back : null,
+    onward: isAtEnd && loaded.next ? <NextLesson lesson={loaded.next} /> : undefined,
+  };
+}
 
 function useDeparture(session: Session, loaded: LoadedLesson | null, step: number): Departure {
   const planned = loaded?.lesson.steps[step]?.task ? undefined : loaded?.plan[step];
@@ -172,8 +178,9 @@ function listItems(
       .edit()
       .then(() => setPresenting(false));
   const items: MenuItem[] = [];
-  if (isGraded(loaded) && hasResponses)
+  if (isGraded(loaded) && hasResponses) {
     items.push({ id: 'result', name: text('lesson.result.save'), icon: 'save', onSelect: save });
+  }
   // Editing would discard a learner's responses.
   if (isOwn && !hasResponses) items.push({ id: 'edit', name: text('lesson.edit'), icon: 'pen', onSelect: edit });
   return items;

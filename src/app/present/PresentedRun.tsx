@@ -13,6 +13,7 @@ import { Layout } from './Layout.tsx';
 import { useOutcome, type Outcome } from './useOutcome.ts';
 import { usePlayheadTest } from './usePlayheadTest.ts';
 import { useRunSteps, type Subject } from './useRunSteps.ts';
+import { useShowsParts } from '../../stage/useIsSheet.ts';
 
 /** A run without a lesson. */
 export function PresentedRun(props: ScreenProps): ReactNode {
@@ -50,6 +51,8 @@ type SentenceProps = { readonly session: Session; readonly subject: Subject; rea
 
 function Sentence({ session, subject, outcome }: SentenceProps): ReactNode {
   const { scenario } = useStore(session.store, ({ info }) => info);
+  const text = useText();
+  const showsParts = useShowsParts(session);
   const { watch, try: question } = scenario.text[useLanguage()];
   const isOpening = usePlayheadTest(
     session,
@@ -58,7 +61,8 @@ function Sentence({ session, subject, outcome }: SentenceProps): ReactNode {
   if (typeof subject === 'object') return <KeyStepSentence session={session} step={subject} />;
   if (subject === 'question') return keepUnits(question);
   if (subject === 'answer') return <OutcomeSentence session={session} outcome={outcome} />;
-  return isOpening && watch !== '' ? keepUnits(watch) : <EventSentence session={session} />;
+  // The cards of a system show no single events.
+  return isOpening || showsParts ? keepUnits(watch || text('answer.hint')) : <EventSentence session={session} />;
 }
 
 /** The reader of an embed has no other page on which to go through single events. */

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { KeyStep } from '../../../workers/service/contract.ts';
 import { changesRun, type Suggestion } from '../../../workers/core/model/presentation/suggestion.ts';
@@ -11,6 +11,7 @@ import type { Outcome } from './useOutcome.ts';
 import type { Moves } from './usePresentKeys.ts';
 import { standsAtOpening } from '../../run/state/opening.ts';
 import { usePlayheadTest } from './usePlayheadTest.ts';
+import { hasParts } from '../../stage/useIsSheet.ts';
 
 /** What the sentence is about. `run` is the run itself: its description, or the event on the stage. */
 export type Subject = KeyStep | 'run' | 'question' | 'answer';
@@ -54,13 +55,14 @@ function useOrigin(runs: readonly Session[]): Origin {
 
 /** @returns a function that goes to a key step, or with Infinity to the last, as soon as the worker has found them */
 function useGoToKeyStep(keySteps: SessionState['keySteps']): (at: number) => void {
-  const [wanted, want] = useState<number | null>(null);
+  const [wanted, want] = useState<{ readonly at: number } | null>(null);
+  const visited = useRef(wanted);
   useEffect(() => {
-    if (wanted === null || !keySteps) return;
-    keySteps.controls.goTo(wanted === Infinity ? keySteps.steps.length - 1 : wanted);
-    want(null);
+    if (!wanted || wanted === visited.current || !keySteps) return;
+    visited.current = wanted;
+    keySteps.controls.goTo(wanted.at === Infinity ? keySteps.steps.length - 1 : wanted.at);
   }, [wanted, keySteps]);
-  return want;
+  return (at) => want({ at });
 }
 
 type Position = {
@@ -126,13 +128,12 @@ export function useRunSteps(session: Session, outcome: Outcome): RunSteps {
     if (isTaking) return () => {};
     if (current < last || !keySteps) return () => goTo(current + 1);
     if (end === 'question') return () => void take();
-    // A run with nothing to tell goes by events.
-    return last === 0 ? () => session.player.step(1) : null;
+    return last === 0 ? () => advance(session) : null;
   };
   const chooseBack = (): Moves['back'] => {
     if (origin === 'suggestion' && current <= 1) return () => takeBackSuggestion(runs, ask);
     if (current > 0) return () => goTo(position.isAtStep || move?.isAtEnd ? current - 1 : current);
-    return last === 0 ? () => session.player.step(-1) : null;
+    return last === 0 ? () => rewind(session) : null;
   };
   const chooseSubject = (): Subject => {
     if (isTaking || (origin === 'suggestion' && current === 0)) return 'question';
@@ -142,6 +143,18 @@ export function useRunSteps(session: Session, outcome: Outcome): RunSteps {
     return isOwn ? 'answer' : 'run';
   };
   return { count: last + 1, current, goTo, next: chooseNext(), back: chooseBack(), subject: chooseSubject() };
+}
+
+/** A run without key steps goes by events. A system has too many of them, and plays. */
+function advance({ player, store }: Session): void {
+  if (!hasParts(store.getState())) player.step(1);
+  else if (store.getState().playing) player.pause();
+  else player.play();
+}
+
+function rewind({ player, store }: Session): void {
+  if (hasParts(store.getState())) player.seekEvent(-1);
+  else player.step(-1);
 }
 
 /** What follows the key steps. */

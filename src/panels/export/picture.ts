@@ -50,7 +50,7 @@ export function pictureOf(title: string, below: string): SvgImage {
 export function pictureOfSlide(): SvgImage {
   const slide = document.querySelector<HTMLElement>('.slide')!;
   const { offsetWidth: width, offsetHeight: height } = slide;
-  const without = `${CONTROLS}, .slide > header > :not(h1, .dots), .slidemoves, .slidecontrols .btn, .selectionactions`;
+  const without = `${CONTROLS}, .slide > header > :not(h1, .dots), .slidemoves, .slidecontrols :is(.lessonrow, .lessonsettings), .selectionactions`;
   const drawn = new Drawing({ left: 0, top: 0 }, without, scaleOf(slide)).of(slide);
   const size = `width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"`;
   return { text: `<svg xmlns="http://www.w3.org/2000/svg" ${size}>${patterns()}${drawn}</svg>`, width, height };

@@ -73,6 +73,11 @@ function needsNetwork(now: SessionState): boolean {
   return showsUsersSubject(now) && !(now.lessonView ?? now.followedUnit?.view);
 }
 
+/** Whether Present has no height for a network above a view. Each of two runs has only half the picture. */
+function useIsLowFrame(isPair: boolean, stageHeight: number): boolean {
+  return use(PresentedContext) && (isPair || stageHeight < PRESENTED_HEIGHT_MIN);
+}
+
 /** The view that explains a run, beside or below its network. */
 function RunView({ session, stageHeight }: Props): ReactNode {
   const text = useText();
@@ -87,7 +92,7 @@ function RunView({ session, stageHeight }: Props): ReactNode {
   const hasCards = useShowsParts(session) && !scenario.view;
   const isEnlarged = useStore(session.store, ({ enlarged }) => enlarged && isPhone);
   const prefersNetwork = useStore(session.store, needsNetwork);
-  const isLowFrame = isPresented && (isPair || stageHeight < PRESENTED_HEIGHT_MIN);
+  const isLowFrame = useIsLowFrame(isPair, stageHeight);
   const showsBothRuns = useStore(session.store, (now) => !isPair && showsAnswer(now) && originalBranch(now) !== null);
   // Zeros are a result beside the original run, and the author of a file needs to see a mistyped id.
   const isBlank = useIsBlank(sessions, view) && !showsBothRuns && view !== scenario.view;
@@ -99,7 +104,7 @@ function RunView({ session, stageHeight }: Props): ReactNode {
   const needsHeight = [isWide, isMain, isPair, isPhone].includes(true);
   const isIrrelevant = prefersNetwork && !isMain && !kind.isGeneral;
   const fillsPhone = [showsBothRuns, stageHeight < leastHeight(kind), isIrrelevant].includes(true);
-  const isCramped = isAlone || (isLowFrame && needsHeight) || (isPhone && fillsPhone);
+  const isCramped = [isAlone, isLowFrame && needsHeight, isPhone && fillsPhone].includes(true);
   // Above an open drawer there is height only for one network with a view beside it.
   if (hasDrawer && !isPhone && needsHeight && !isAlone) return null;
   const figure = (
