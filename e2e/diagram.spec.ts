@@ -288,6 +288,16 @@ test('instances join and leave on a card', async ({ page }) => {
   });
 });
 
+test('the chips of a database show which instance is the primary, before and after a failover', async ({ page }) => {
+  await open(page, design.replace(/db: .*/, 'db: { is: database, count: 2, failover: 1s }'));
+  await goTo(page, '1s');
+  await button(page, /^Instance db-1, primary/i).click();
+  await page.getByRole('menuitem', { name: 'Crash' }).click();
+  await goTo(page, '4s');
+  await expect(button(page, 'Instance db-1, down')).toBeVisible();
+  await expect(button(page, /^Instance db-2, primary/i)).toBeVisible();
+});
+
 test('an answer leaves room for the settings of the selected part in a low window', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, design);

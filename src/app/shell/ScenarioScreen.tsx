@@ -80,7 +80,7 @@ function Opening({ client, source, again }: Props & { readonly again: () => void
     case 'opening':
       return (
         <main className="sorry" data-idle="false" aria-label={text('app.opening')}>
-          <Progress simulator={client.simulator} task="run" stop={opened.stop} />
+          <Progress simulator={client.simulator} task="run" stop={opened.stop} waiting={text('app.opening')} />
         </main>
       );
     case 'refused': {

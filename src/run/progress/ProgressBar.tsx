@@ -10,10 +10,12 @@ export type ProgressProps = {
   readonly simulator: Pick<Simulator, 'progress'>;
   readonly task: Task;
   readonly stop: () => void;
+  /** What is said until the worker reports progress, if not the task's name. */
+  readonly waiting?: string;
 };
 
 /** Shows the progress of the worker's task, with a Stop button. */
-export function ProgressBar({ simulator, task, stop }: ProgressProps): ReactNode {
+export function ProgressBar({ simulator, task, stop, waiting }: ProgressProps): ReactNode {
   const text = useText();
   const [progress, setProgress] = useState<Progress | null>(null);
   const [stopping, setStopping] = useState(false);
@@ -43,7 +45,7 @@ export function ProgressBar({ simulator, task, stop }: ProgressProps): ReactNode
   };
   // Progress without an event number means that the worker is still reading a capture file, not yet simulating.
   const doing = progress && progress.event === undefined ? 'read' : task;
-  const name = text(stopping ? 'app.task.stopping' : `app.task.${doing}`);
+  const name = stopping ? text('app.task.stopping') : (!progress && waiting) || text(`app.task.${doing}`);
   return (
     <div className="progress">
       <p>

@@ -4,7 +4,7 @@ import type { Card } from '../../../../workers/analysis/diagram/layout.ts';
 import { hasLeadersAbove } from '../../../../workers/core/model/presentation/layers.ts';
 import type { ShortForm } from '../../../../workers/service/contract.ts';
 import { translate, translateOr } from '../../../base/i18n/text.ts';
-import { appearanceOf, leads } from '../../../base/protocols/appearance.ts';
+import { appearanceOf } from '../../../base/protocols/appearance.ts';
 import { Menu } from '../../../base/ui/Menu.tsx';
 import type { Frame, NodeAt, Session } from '../../../run/state/types.ts';
 import { isOnStandby } from '../../gestures/board.ts';
@@ -24,10 +24,13 @@ function abbreviate(names: readonly string[]): ReadonlyMap<string, string> {
   return new Map(names.map((name, at) => [name, short[at]!]));
 }
 
-/** The role of a node that leads its part, such as a database's primary. */
+/** The role of a node that leads its part, such as a database's primary. The network draws it filled too. */
 function findLeadingRole(session: Session, { up, processes }: NodeAt): string | undefined {
   const { scenario } = session.store.getState().info;
-  const leader = processes.findLast((each) => leads(each) && !hasLeadersAbove(scenario, each.process, appearanceOf));
+  const leader = processes.findLast(
+    ({ process, view: { role = '' } }) =>
+      appearanceOf(process)?.roles?.[role]?.look === 'solid' && !hasLeadersAbove(scenario, process, appearanceOf),
+  );
   return up ? leader?.view.role : undefined;
 }
 
