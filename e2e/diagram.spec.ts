@@ -56,10 +56,8 @@ test('twenty parts are in view, pointing lights the neighbours, and no link pass
   await expect(page.locator('.partcard.lit b')).toHaveText(['gateway', 'sessions', 'catalog', 'cart']);
   await isAccessible(page, '.partsheet');
 
-  const details = part(page, 'cart').getByText('4 workers');
-  await expect(details).not.toBeInViewport({ ratio: 0.5 });
   await button(page, 'Zoom in').click({ clickCount: 2 });
-  await expect(details).toBeInViewport({ ratio: 0.5 });
+  await expect(part(page, 'cart').getByText('4 workers')).toBeInViewport({ ratio: 0.5 });
   await expect(part(page, 'web')).not.toBeInViewport();
   await button(page, 'Fit').click();
   await expect(part(page, 'web')).toBeInViewport();

@@ -38,6 +38,13 @@ test.each([
     'One-Two=5 Two-Three [3]=7',
   ],
   ['x', 'graph LR; a & b-1-.->c==>d;subgraph eu [Europe]\nd<-->end1:::x\nend\nd ~~~ a', 'a-c b-1-c c-d d-end1'],
+  [
+    'x',
+    'graph LR\nu --> edge\nsubgraph edge\np\nend\nsubgraph apps\na\nsubgraph new\nb\nend\nend\nedge --> apps --> d',
+    'u-p p-a p-b a-d b-d',
+  ],
+  ['x', 'S -> A：7\nS -> B：2\nB -> A：3', 'S-A=7 S-B=2 B-A=3'],
+  ['x', 'S→A:7\nS→B:2\nB→A:3', 'S-A=7 S-B=2 B-A=3'],
   ['x', '# Lab\n\n```mermaid\ngraph TD\n  a@{ shape: cyl, label: "Store" } --- b\n```\nMore text.', 'Store-b'],
   [
     'x.yml',

@@ -4,6 +4,7 @@ import { SECOND } from '../../core/model/time.ts';
 import { parseYaml, withPlainSpaces } from '../scenarios/short/yaml.ts';
 import type { Variable } from './addresses.ts';
 import { proxyTime } from './backends.ts';
+import { withDefaults, withExtended } from './compose-spec.ts';
 import { importContainers, type Container } from './containers.ts';
 import { Field, wholeNumberOf } from './field.ts';
 import { SECONDS_MAX, type Imported } from './imported.ts';
@@ -12,9 +13,6 @@ import { ROLE_LABEL } from './roles.ts';
 /** Fields without effect on a run: a container's build, names, network, storage and isolation. */
 const HARMLESS =
   /^(version|name|x-.*|build|develop|platform|pull_policy|ports|networks|volumes|tmpfs|secrets|logging|user|working_dir|cap_(add|drop)|security_opt|read_only|privileged|init|stop_signal|tty|stdin_open|deploy\.labels)$/;
-
-/** `${REPLICAS:-3}` is 3: the environment is not known. */
-const withDefaults = (text: string): string => text.replace(/\$\{\w+:?-([^}]*)\}/g, '$1');
 
 /** Compose has its own YAML tags for merging files. They do not matter for a single file. */
 const withoutTags = (text: string): string =>
@@ -49,8 +47,9 @@ function readLifecycle(service: Field): JsonObject {
 
 function readContainer(service: Field, hosts: ReadonlyMap<string, string>, jobs: readonly Field[]): Container {
   const { name } = service;
-  // A service with `profiles` runs only when one of them is asked for (compose-spec, "Profiles").
-  const isOff = listTexts(service, 'profiles').length > 0 || jobs.some((job) => job.name === name);
+  // A service with `profiles` runs only when one of them is asked for; without any, the empty one is.
+  const profiles = listTexts(service, 'profiles');
+  const isOff = (profiles.length > 0 && !profiles.includes('')) || jobs.some((job) => job.name === name);
   const readCount = (field: Field) => field.parse((text) => wholeNumberOf(withDefaults(text)));
   const words = [...listTexts(service, 'entrypoint'), ...listTexts(service, 'command')];
   const links = listTexts(service, 'links').map((link) => link.split(':')[0]!);
@@ -84,7 +83,7 @@ function listHostNames(service: Field): readonly string[] {
 }
 
 export function importCompose(text: string): Imported {
-  const file = new Field('', parseYaml(withoutTags(withPlainSpaces(text))).value);
+  const file = new Field('', withExtended(parseYaml(withoutTags(withPlainSpaces(text))).value));
   const services = file.at('services').read().children;
   const hosts = new Map(services.flatMap((service) => listHostNames(service).map((host) => [host, service.name])));
   const needed = services.flatMap((service) => service.at('depends_on').children);

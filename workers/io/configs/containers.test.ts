@@ -19,6 +19,35 @@ describe('Compose', () => {
   const compose = (...services: readonly string[]) => summary(importCompose(`services:\n  ${services.join('\n  ')}`));
   const web = 'web: { image: ours, ports: ["80:80"] }';
 
+  test('a service takes from the one that it extends what it does not set itself', () => {
+    const { parts, names } = compose(
+      'web: { image: ours, ports: [80], environment: [DB_HOST=first, CACHE_HOST=kv], deploy: { replicas: 3 } }',
+      'admin: { extends: web, environment: { DB_HOST: second } }',
+      'first: { image: postgres }',
+      'second: { extends: { service: first } }',
+      'kv: { image: redis }',
+    );
+    expect(parts).toMatchObject({ admin: { count: 3, calls: ['second', 'kv'] }, second: { is: 'database' } });
+    expect(names).toEqual([]);
+  });
+
+  test.each(['{ file: other.yaml, service: web }', 'nobody', 'app'])('extends: %s is named as left out', (from) => {
+    expect(compose(web, `app: { image: ours, extends: ${from} }`).names).toEqual(['extends (app)']);
+  });
+
+  test('defaults of variables may be nested, and the empty profile is on', () => {
+    const { parts } = compose(
+      'web: { image: ours, ports: [80], environment: { CACHE: "${A:-${B:-redis://kv:6379}}" }, scale: "${N:-${M-3}}" }',
+      'kv: { image: redis, profiles: [""] }',
+      'other: { image: redis, profiles: [debug] }',
+    );
+    expect(parts).toEqual({
+      users: parts['users'],
+      web: { is: 'service', count: 3, calls: 'kv' },
+      kv: { is: 'cache' },
+    });
+  });
+
   test.each([
     ['books: { image: ours, environment: [MYSQL_DATABASE=books] }', 'database'],
     ['user-db: { image: ours }', 'database'],
@@ -175,6 +204,25 @@ describe('Kubernetes', () => {
     },
   );
 
+  test.each([
+    ['api-0.api:80', undefined],
+    ['api-0.api:80,api-2.api:80', 2],
+    ['api-0.api:80,api:80', 3],
+  ])('of three pods, %s reaches only those that it names', (url, count) => {
+    const pods = { ...deployment('api', {}, { replicas: 3 }), kind: 'StatefulSet' };
+    const { parts, names } = read(calling(url), service('api'), pods);
+    expect([parts['api']!['count'], names.length]).toEqual([count, count === 3 ? 0 : 1]);
+  });
+
+  test('a sidecar that is listed first does not replace the application', () => {
+    const containers = [
+      { name: 'logs', image: 'fluent/fluent-bit' },
+      { name: 'app', image: 'acme/shop', env: [{ name: 'API_URL', value: 'http://api' }] },
+    ];
+    const { parts, names } = read(deployment('web', {}, {}, { containers }), service('api'), deployment('api'));
+    expect([parts['web']!['calls'], names]).toEqual(['api', ['sidecar logs (web)']]);
+  });
+
   test('an address may stand in a mounted ConfigMap, whose text may have braces', () => {
     const map = { kind: 'ConfigMap', metadata: { name: 'conf' }, data: { 'app.yaml': 'api:\n  host: api\n{{ x }}' } };
     const web = deployment('web', {}, {}, { volumes: [{ configMap: { name: 'conf' } }] });
@@ -183,7 +231,7 @@ describe('Kubernetes', () => {
 
   test.each([
     [{}, true],
-    [{ clusterIP: 'None' }, undefined],
+    [{ clusterIP: 'None' }, true],
   ])('a port for gRPC of a Service with %j keeps callers at one pod: %s', (spec, isKept) => {
     const { parts } = read(deployment('api'), service('api', { ports: [{ name: 'grpc' }], ...spec }));
     expect(parts['api']!['perConnection']).toBe(isKept);

@@ -54,11 +54,32 @@ const isBroker = ({ kind }: Service): boolean => brokerKinds.includes(kind);
 const isCalled = (service: Service, all: readonly Service[]): boolean => all.some(({ needs }) => needs.has(service));
 
 function listAddresses({ name, variables, resolve }: Container) {
-  const addresses = variables.flatMap(findAddresses).map(([host, scheme]) => ({ to: resolve?.(host) ?? name, scheme }));
+  const addresses = variables
+    .flatMap(findAddresses)
+    .map(([host, scheme]) => ({ host, to: resolve?.(host) ?? name, scheme }));
   return addresses.filter(({ to }) => to !== name);
 }
 
 const listNeeded = (one: Container): readonly string[] => [...one.dependsOn, ...listAddresses(one).map(({ to }) => to)];
+
+/**
+ * The address `kv-0.kv` reaches one pod of the StatefulSet `kv`, and none of the others takes over for it. So a part has
+ * as many instances as the caller who names the fewest can reach.
+ */
+function withReachedPods(container: Container, all: readonly Container[], leftOut: Omission[]): Container {
+  const { name, is, replicas } = container;
+  if (is !== 'StatefulSet') return container;
+  const reached = all.flatMap((caller) => {
+    const hosts = listAddresses(caller).flatMap(({ host, to }) => (to === name ? host : []));
+    const pods = hosts.flatMap((host) => /^[^.]+-\d+(?=\.)/.exec(host)?.[0] ?? []);
+    const own = pods.filter((pod) => pod.replace(/-\d+$/, '') === name.split('.')[0]);
+    return hosts.length > 0 && own.length === hosts.length ? { caller: caller.name, count: new Set(own).size } : [];
+  });
+  const [fewest] = reached.toSorted((a, b) => a.count - b.count);
+  if (!fewest || fewest.count >= replicas) return container;
+  leftOut.push({ name: `replicas that ${fewest.caller} has no address of`, owner: name });
+  return { ...container, replicas: fewest.count };
+}
 
 /** Copies of a database's container do not replicate each other. */
 function countInstances({ name, replicas }: Container, kind: KindName, leftOut: Omission[], before = 0): number {
@@ -103,7 +124,9 @@ function listServices(containers: readonly Container[], taken: Set<string>, left
     } else if (taken.size >= SERVICES_MAX) {
       leftOut.push({ name: is, owner: name }, { name: 'workloads', maximum: SERVICES_MAX });
     } else {
-      const count = countInstances(container, kind, leftOut);
+      // A broker's address only leads a client to the cluster, which names the others.
+      const reached = brokerKinds.includes(kind) ? container : withReachedPods(container, containers, leftOut);
+      const count = countInstances(reached, kind, leftOut);
       services.set(name, { name: freeName(name, taken), container, kind, count, needs: new Set() });
     }
   }

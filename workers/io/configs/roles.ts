@@ -12,6 +12,10 @@ const ROLES: readonly KindName[] = ['service', 'balancer', 'cache', 'database', 
 const TOOL =
   /^(pgadmin4?|phpmyadmin|adminer|redis-commander|redisinsight|mongo-express|kafka-ui|kafdrop|akhq|redpandadata-console|prometheus|grafana|alertmanager|loki|promtail|tempo|cadvisor|jaeger(tracing)?(-.*)?|zipkin(-slim)?|kibana|logstash|filebeat|fluentd|fluent-bit|(opentelemetry-collector|otelcol|otel-collector)(-.*)?|(cp-)?(zookeeper|schema-registry|kafka-(connect|rest)|enterprise-control-center)|watchtower|portainer(-.e)?|mailhog|mailpit|maildev|mailcatcher|seq|certbot|flagd|consul|(.*-)?(config|discovery|eureka)-server|eureka|k6|locust|ingress-nginx-controller|(node|redis|postgres|mysqld|mongodb|kafka|rabbitmq|nginx-prometheus|blackbox)[-_]exporter)(-server)?$/;
 
+/** Helpers that stand beside an application in its pod. */
+const SIDECAR =
+  /^(proxyv2|(istio|linkerd2?|oauth2|cloud-?sql|gce|kube-rbac)-proxy|vault|daprd|vector|agent|busybox|git-sync)$/;
+
 /** One-off jobs and load generators. */
 const JOB =
   /^(init|setup|migrate|seed)[-_]|(^|[-_])(init|setup|migrat(e|or|ions?)|seed(er)?|load[-_]?(gen|generator|test)|locust|k6)$/;
@@ -80,7 +84,7 @@ function tellsRole(name: string): boolean {
 }
 
 /** An image without registry, owner and tag. A name such as `server` needs its owner's. */
-function nameImage({ image, name }: Container): string {
+function nameImage({ image, name }: Pick<Container, 'image' | 'name'>): string {
   const path = withoutTag(image).toLowerCase().split('/');
   const isVague = /^(server|all-in-one|controller|console)$/.test(path.at(-1)!);
   const own = path.slice(isVague ? -2 : -1).join('-');
@@ -93,6 +97,9 @@ function nameImage({ image, name }: Container): string {
 export const isTool = (container: Container): boolean =>
   TOOL.test(container.image === undefined ? container.name.toLowerCase() : nameImage(container)) ||
   guessByCommand(container) === 'tool';
+
+export const isSidecar = (container: Pick<Container, 'image' | 'name'>): boolean =>
+  [TOOL, SIDECAR].some((known) => known.test(nameImage(container)));
 
 /** The name that `web1`, `web-b` and `web-canary` share. */
 export const stemOf = ({ name }: Container): string =>

@@ -68,7 +68,10 @@ const VALUE = /^(-?[\d.]+\w{0,4}|[\d.]+e[+-]\d+|inf|∞|-|\{.*|)$/i;
 
 /** A line as fields, by its separators or else by spaces, and without the arrow between two ends. */
 function looseFields(line: string): readonly string[][] {
-  const plain = line.replace(/-+>|→|\s-+(?=\s+[a-z])|(?<=^[a-z]\w?)-(?=[a-z])|\s:(?=\s)/gi, ' ');
+  const plain = line.replace(
+    /-+>|→|\s-+(?=\s+[a-z])|(?<=^[a-z]\w?)-(?=[a-z])|\s:(?=\s)|(?<=(?:->|→) ?\S{1,40}):(?=[\d.]+$)/gi,
+    ' ',
+  );
   const words = plain.match(/\{.*|"[^"]+"|[^\s,;|"]+/g) ?? [];
   return [words, plain.split(/[,;\t]/)].map((fields) => fields.map((field) => field.replaceAll('"', '').trim()));
 }
@@ -78,7 +81,7 @@ export function hasRows(start: string): boolean {
   const lines = start
     .normalize('NFKC')
     .split(/\r\n?|\n/)
-    .filter((line) => !/^\s*([#%]|\/\/|c(\s+\D+)?$)/.test(line) && /[\s,;|-]/.test(line.trim()));
+    .filter((line) => !/^\s*([#%]|\/\/|c(\s+\D+)?$)/.test(line) && /[\s,;|→-]/.test(line.trim()));
   const isValued = (fields: readonly string[]): boolean =>
     /^[ae] \d+ \d+/.test(fields.join(' ')) ||
     (fields.length > 2 &&

@@ -40,7 +40,9 @@ function withoutMarks(rows: readonly GraphRow[]): readonly GraphRow[] {
     if (isDimacs && first === 'p') return [{ ...row, fields: rest.slice(1) }];
     if (isDimacs) return first === 'c' ? [] : marked(rest, first === 'a' ? 'directed' : 'undirected');
     const [, from, mark, to, weight] =
-      /^([^\s<>-]+) ?(-+>|→|<-+>|--|[-–—](?= |\D))\s?([^\s:=]+)(?:[ :=]+([\d.-]+))?$/.exec(row.fields.join(' ')) ?? [];
+      /^([^\s<>-]+) ?(-+>|→|<-+>|--|[-–—](?= |\D))\s?([^\s:=：＝]+)(?:[ :=：＝]+([\d.-]+))?$/.exec(
+        row.fields.join(' '),
+      ) ?? [];
     if (from === undefined || (mark === '-' && row.fields.length > 1 && !isNumeral(rest[0]!) && rest[0] !== '-')) {
       return [row];
     }

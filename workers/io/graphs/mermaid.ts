@@ -3,6 +3,7 @@ import { fileError } from '../text/file-error.ts';
 import { shown } from '../text/input-error.ts';
 import { MERMAID_START } from './detect.ts';
 import type { Graph } from './graph.ts';
+import type { FoundLink } from './links.ts';
 import { Mentions } from './mentions.ts';
 
 const QUOTED = String.raw`"[^"]*"`;
@@ -21,7 +22,9 @@ const LINK =
   /\s*(?:\w+@)?([<ox]?)(?:(?:--|==|-\.)(?![-=.>])([^\n]{1,500}?))??(-{2,}[>ox]|-{3,}|={2,}[>ox]|={3,}|-?\.+-[>ox]?|~{3,})(?:[ \t]*\|([^|]*)\|)?/y;
 const BETWEEN = /(?:[\s;]|%%\{[^]*?\}%%|%%.*)*/y;
 const LOOKS =
-  /(?:(?:style|classDef|class|linkStyle|click|direction)[ \t][^\n;]*|acc(?:Title|Descr)\s*(?::.*|\{[^}]*\})|end(?![\w-])|\w+@\{\s*(?:animat|curve)[^}]*\})/y;
+  /(?:(?:style|classDef|class|linkStyle|click|direction)[ \t][^\n;]*|acc(?:Title|Descr)\s*(?::.*|\{[^}]*\})|\w+@\{\s*(?:animat|curve)[^}]*\})/y;
+const NESTING_MAX = 50;
+const END = /end(?![\w-])/y;
 const SUBGRAPH = /subgraph\b[ \t]*([^\s[;]*)[^\n;]*/y;
 
 function plainText(text: string): string {
@@ -29,9 +32,21 @@ function plainText(text: string): string {
   return inner.replace(/<[^<>]*>|\bfa\w?:fa-[\w-]+|\\n|\*\*|`/g, ' ').trim();
 }
 
+type Chain = {
+  readonly sources: readonly string[];
+  readonly targets: readonly string[];
+  readonly edge: Omit<FoundLink, 'source' | 'target'>;
+};
+
 class Flowchart {
   readonly mentions = new Mentions();
-  readonly subgraphs = new Set<string>();
+  /** The nodes of each subgraph, with those of the subgraphs in it. */
+  readonly subgraphs = new Map<string, Set<string>>();
+  readonly #open: Set<string>[] = [];
+  /** The subgraph that first mentions a node has it. */
+  readonly #placed = new Set<string>();
+  /** A link may end at a subgraph that is defined later, so links wait for the end of the text. */
+  readonly #chains: Chain[] = [];
   readonly #text: string;
   #at: number;
   #line: number;
@@ -45,9 +60,31 @@ class Flowchart {
   read(): void {
     while (this.#take(BETWEEN) && this.#at < this.#text.length) {
       const subgraph = this.#take(SUBGRAPH);
-      if (subgraph) this.subgraphs.add(subgraph[1]!);
+      if (subgraph) this.#begin(subgraph[1]!);
+      else if (this.#take(END)) this.#open.pop();
       else if (!this.#take(LOOKS)) this.#chain();
     }
+    for (const { sources, targets, edge } of this.#chains) {
+      const ends = this.#members(targets);
+      for (const source of this.#members(sources)) {
+        for (const target of ends) this.mentions.link({ ...edge, source, target });
+      }
+    }
+  }
+
+  #begin(id: string): void {
+    if (this.#open.length >= NESTING_MAX) throw fileError('mermaid.syntax', { line: this.#line, found: 'subgraph' });
+    const members = this.subgraphs.get(id) ?? new Set();
+    this.subgraphs.set(id, members);
+    this.#open.push(members);
+  }
+
+  /** A link to a subgraph reaches each of its nodes. An empty one stands as a node. */
+  #members(ids: readonly string[]): string[] {
+    return ids.flatMap((id) => {
+      const members = [...(this.subgraphs.get(id) ?? [])].filter((each) => !this.subgraphs.has(each));
+      return members.length > 0 ? members : id;
+    });
   }
 
   #take(pattern: RegExp): RegExpExecArray | null {
@@ -70,6 +107,10 @@ class Flowchart {
       const label = shape ?? /label:\s*("[^"]*"|[^,]*)/.exec(data)?.[1];
       this.mentions.node(id, { line: this.#line, column: 1 }, label ? [['label', plainText(label)]] : []);
       ids.push(id);
+      if (this.#open.length > 0 && !this.#placed.has(id)) {
+        this.#placed.add(id);
+        for (const members of this.#open) members.add(id);
+      }
     } while (this.#take(AND));
     return ids;
   }
@@ -85,9 +126,7 @@ class Flowchart {
       const attributes = new Map(label === undefined ? [] : [['label', plainText(label)]]);
       const edge = { directed: arrow.endsWith('>') && !back, attributes, place: { line: this.#line, column: 1 } };
       // An invisible link only steers the layout.
-      for (const source of arrow.startsWith('~') ? [] : sources) {
-        for (const target of targets) this.mentions.link({ ...edge, source, target });
-      }
+      if (!arrow.startsWith('~')) this.#chains.push({ sources, targets, edge });
       sources = targets;
     }
   }
@@ -108,5 +147,5 @@ export function readMermaid(written: string, name: string): Graph {
   const end = text.indexOf('\n```', at);
   const chart = new Flowchart(end < 0 ? text : text.slice(0, end), at);
   chart.read();
-  return chart.mentions.graph(name, chart.subgraphs);
+  return chart.mentions.graph(name, new Set(chart.subgraphs.keys()));
 }

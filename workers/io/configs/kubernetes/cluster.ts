@@ -2,6 +2,7 @@
 import { objectIn, type Json } from '../../../core/util/json.ts';
 import { splitIntoVariables, type Variable } from '../addresses.ts';
 import type { Field } from '../field.ts';
+import { isSidecar } from '../roles.ts';
 
 const WORKLOADS = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController', 'Rollout', 'Pod'];
 
@@ -12,10 +13,15 @@ const isIn = ({ namespace }: Resource, other: string): boolean => namespace === 
 
 export const findPod = ({ kind, body }: Resource): Field => (kind === 'Pod' ? body : body.at('spec', 'template'));
 
-/** The container that has the workload's name, or else the first. The others are sidecars. */
+/** The container that has the workload's name, or else the first that is no known helper. The others are sidecars. */
 export function findContainer(workload: Resource): Field {
   const all = findPod(workload).list('spec', 'containers');
-  return all.find((one) => one.at('name').value === workload.name) ?? all[0] ?? workload.body.at('containers');
+  const isHelper = (one: Field): boolean => {
+    const [image, name] = [one.at('image').value, one.at('name').value];
+    return typeof image === 'string' && isSidecar({ image, name: typeof name === 'string' ? name : '' });
+  };
+  const named = all.find((one) => one.at('name').value === workload.name);
+  return named ?? all.find((one) => !isHelper(one)) ?? all[0] ?? workload.body.at('containers');
 }
 
 /** Without a selector, a Service leads to the workload of its name. */

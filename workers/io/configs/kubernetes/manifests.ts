@@ -37,10 +37,10 @@ function listResources(body: Field): readonly Resource[] {
 
 const isExposed = ({ body }: Resource): boolean => /LoadBalancer|NodePort/.test(body.at('spec', 'type').text() ?? '');
 
-/** For each port, whether it is gRPC's, which keeps one connection. Clients of a headless Service balance by themselves. */
+/** For each port, whether it is gRPC's, which keeps one connection. So does its default, `pick_first`, for a headless Service. */
 function listGrpcPorts({ body }: Resource): readonly boolean[] {
   const isGrpc = (port: Field) => /grpc|h2c|http2/i.test(`${port.at('name').text()} ${port.at('appProtocol').text()}`);
-  return body.at('spec', 'clusterIP').value === 'None' ? [] : body.list('spec', 'ports').map(isGrpc);
+  return body.list('spec', 'ports').map(isGrpc);
 }
 
 function readWorkload(workload: Resource, cluster: Cluster): Container {
