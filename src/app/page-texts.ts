@@ -21,6 +21,7 @@ type EnglishTexts = typeof import('./embed/text.en.ts').texts &
   typeof import('../panels/consequence/text.en.ts').texts &
   typeof import('../panels/controls/text.en.ts').texts &
   typeof import('../panels/delays/text.en.ts').texts &
+  typeof import('../panels/diagrams/text.en.ts').texts &
   typeof import('../panels/drawer/text.en.ts').texts &
   typeof import('../panels/follow/text.en.ts').texts &
   typeof import('../panels/headline/text.en.ts').texts &

@@ -61,6 +61,8 @@ export const familyLoaders: readonly FamilyLoader[] = [
       patterns: async () => (await import('./messaging/patterns/definition.ts')).patternsDefinition,
       tcp: async () => (await import('./messaging/tcp/definition.ts')).tcpDefinition,
       tls: async () => (await import('./messaging/tls/definition.ts')).tlsDefinition,
+      'store-and-forward': async () =>
+        (await import('./messaging/store-and-forward/definition.ts')).storeAndForwardDefinition,
       udp: async () => (await import('./messaging/udp/definition.ts')).udpDefinition,
       http: async () => (await import('./messaging/http/definition.ts')).httpDefinition,
       calls: async () => (await import('./messaging/calls/definition.ts')).callsDefinition,

@@ -17,5 +17,5 @@ export function Illustrated(props: StageViewProps): ReactNode {
   if (shown.kind === 'majorities') return <MajoritiesView {...props} shown={shown} />;
   if (shown.kind === 'turns') return <TurnsView {...props} shown={shown} />;
   if (shown.kind === 'maps') return <MapsView {...props} shown={shown} />;
-  return <QueuesView {...props} shown={shown} />;
+  return shown.kind === 'queues' ? <QueuesView {...props} shown={shown} /> : null;
 }

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { textInLanguage, type CourseLesson, type LessonStep } from '../../../workers/core/model/presentation/lesson.ts';
 import type { PlannedStep } from '../../../workers/service/contract.ts';
 import { course } from '../../../workers/protocols/course.ts';
-import { catalog } from '../../../workers/protocols/registry.ts';
+import { builtinScenarios, catalog } from '../../../workers/protocols/registry.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
 import { createSession } from '../../run/session/create-session.ts';
 import type { OpenSession } from '../../run/session/session.ts';
@@ -14,6 +14,7 @@ import { FakeWorker } from '../../run/testing/fake-worker.ts';
 import { connectToWorker, type SimulatorClient } from '../../run/worker/client.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import { sceneOf } from '../caption/scene.ts';
+import { slidersOf } from '../../run/settings/sliders.ts';
 import { lessonController } from './controller.ts';
 
 const clients: SimulatorClient[] = [];
@@ -31,6 +32,7 @@ async function opened(source: Source): Promise<OpenSession> {
   return answer.value;
 }
 
+const scenarioOf = ({ scenario }: CourseLesson) => builtinScenarios.find(({ id }) => id === scenario)!;
 const sourceOf = ({ id, scenario }: CourseLesson): Source => ({ kind: 'scenario', request: { scenario }, lesson: id });
 
 async function settled(session: OpenSession): Promise<void> {
@@ -66,13 +68,13 @@ async function solve(session: OpenSession, { task }: LessonStep, { solution = []
 describe.each(course.map((lesson) => [lesson.id, lesson] as const))('%s', (_id, lesson) => {
   const { steps, title } = lesson;
 
-  test('names its subject, has a question that the run answers and a task, and ends with a summary', () => {
+  test('names its subject, has a question that the run answers, and ends with a task’s summary or with sliders', () => {
     const [subject = ''] = title.en.toLowerCase().split(/[:’ ]/);
     expect(textInLanguage('en', steps[0]!.says).toLowerCase()).toContain(subject);
     const choices = steps.flatMap(({ question }) => question?.choices ?? []);
     expect(choices.length).toBeGreaterThan(1);
     expect(choices.filter(({ correct, facts }) => correct ?? !facts)).toEqual([]);
-    expect(steps.some(({ task }) => task)).toBe(true);
+    if (!steps.some(({ task }) => task)) return expect(slidersOf(scenarioOf(lesson))).not.toEqual([]);
     expect(steps.at(-1)!.says).toEqual({
       en: expect.stringContaining('In short:'),
       zh: expect.stringContaining('小结：'),

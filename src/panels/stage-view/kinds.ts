@@ -38,5 +38,18 @@ export const kinds: Record<StageViewKind, Kind | null> = {
   chart: { Body: lazyComponent(() => import('./StageCharts.tsx'), 'StageChart'), isWide: true },
   window: { Body: lazyComponent(() => import('./StageCharts.tsx'), 'StageWindow'), isWide: true },
   delays: { Body: lazyComponent(() => import('./StageCharts.tsx'), 'StageDelays') },
+  timing: { Body: lazyComponent(() => import('../diagrams/Timing.tsx'), 'Timing'), isWide: true, isGeneral: true },
+  delivery: {
+    Body: lazyComponent(() => import('../diagrams/Delivery.tsx'), 'Delivery'),
+    isWide: true,
+    isGeneral: true,
+  },
+  bytes: { Body: lazyComponent(() => import('../diagrams/Bytes.tsx'), 'Bytes'), isWide: true, isGeneral: true },
+  throughput: {
+    Body: lazyComponent(() => import('../diagrams/Throughput.tsx'), 'Throughput'),
+    isWide: true,
+    isGeneral: true,
+  },
+  layers: { Body: lazyComponent(() => import('../diagrams/Layers.tsx'), 'Layers'), isWide: true, isGeneral: true },
   waterfall: { Body: lazyComponent(() => import('./StageWaterfall.tsx'), 'StageWaterfall'), isWide: true },
 };

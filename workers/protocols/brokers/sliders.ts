@@ -57,7 +57,7 @@ export const sliders: FamilySliders = {
   'broker-last-will': [slider('keepalive', 'Keep-alive', '保活间隔', SECOND, 10 * SECOND, SECOND)],
   'broker-mqtt-shutdown': [slider('autosave_interval', 'Saved every', '存盘间隔', SECOND, 1800 * SECOND)],
   'broker-slow-subscriber': [
-    slider('SNDHWM', 'Queue at the sender', '发送端队列上限', 2, 100),
+    slider('SNDHWM', 'High-water mark', '高水位线', 2, 100),
     { ...slider('handling', 'Work at the phone', '手机的处理时间', 20 * MILLISECOND, 400 * MILLISECOND), item: 1 },
   ],
   'broker-slow-joiner': [

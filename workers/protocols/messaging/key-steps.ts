@@ -93,6 +93,58 @@ export const keySteps: FamilySteps = {
       'patterns.handled',
       step('patterns.answered', 'The answer is back, {took} ms after sending.', '发出 {took} ms 后，应答返回。'),
     ]),
+    'message-store-and-forward': withAndWithout([
+      step(
+        'store-and-forward.forward',
+        { node: 'R1' },
+        'R1 has the whole message, and only now forwards it.',
+        'R1 收完整条消息，这才开始转发。',
+      ),
+      step(
+        'store-and-forward.complete',
+        'B has the message, after three whole transmissions.',
+        '经过三次完整的发送，B 收到了消息。',
+      ),
+      'store-and-forward.begin',
+      step('store-and-forward.forward', { node: 'R1' }),
+      'store-and-forward.complete',
+    ]),
+    'message-record': withAndWithout([
+      step('patterns.handle', { message: '1' }, 'B decodes the record from JSON.', 'B 从 JSON 解码出记录。'),
+      step('patterns.handle', { message: '2' }, 'As CBOR, its numbers are binary.', '编码为 CBOR 时，数字是二进制的。'),
+      step('patterns.handle', { message: '3' }, 'As Protobuf, it has no names.', '编码为 Protobuf 时，不再带字段名。'),
+    ]),
+    'message-throughput': withAndWithout([
+      step('patterns.handle', { node: 'B' }),
+      'patterns.again',
+      step(
+        'patterns.handle',
+        { node: 'B', since: 3.5 },
+        'B has got only what the link could carry, and has not lost.',
+        'B 收到的，只是链路传得下而且没有丢的那些消息。',
+      ),
+    ]),
+    'message-patterns': {
+      stepsBefore: [
+        step('patterns.handle', { node: 'A' }),
+        step('patterns.pass', { node: 'M' }),
+        step('patterns.pass', { node: 'X' }),
+        'patterns.known',
+      ],
+      steps: ['action.cut', step('patterns.send', { node: 'T' }), step('patterns.handle', { node: 'X' })],
+    },
+    'message-who-waits': {
+      stepsBefore: ['S', 'T', 'P'].map((node) => step('patterns.answered', { node })),
+      steps: [
+        step('patterns.send', { node: 'P' }),
+        step('patterns.wait', { node: 'H' }),
+        step('patterns.full', { node: 'H' }),
+      ],
+    },
+    'message-layers': {
+      stepsBefore: ['http.answer', 'tcp.gap', 'tcp.gap-closed', 'http.complete'],
+      steps: ['http.answer', step('tcp.tail-probe', { node: 'S' }), 'http.complete'],
+    },
     'message-wait-or-send': {
       steps: [
         inA(

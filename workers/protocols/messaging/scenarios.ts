@@ -4,6 +4,11 @@ import { causalOrder } from './scenarios/causal-order.ts';
 import { delivery } from './scenarios/delivery.ts';
 import { encodings } from './scenarios/encodings.ts';
 import { endToEnd } from './scenarios/end-to-end.ts';
+import { whoGetsIt, whoWaits } from './scenarios/patterns.ts';
+import { record } from './scenarios/record.ts';
+import { storeAndForward } from './scenarios/store-and-forward.ts';
+import { throughput } from './scenarios/throughput.ts';
+import { layers } from './scenarios/web/layers.ts';
 import { receipt } from './scenarios/receipt.ts';
 import { slowSubscriber } from './scenarios/slow-subscriber.ts';
 import { storm } from './scenarios/storm.ts';
@@ -37,6 +42,11 @@ export const family: Family = {
   scenarios: [
     receipt,
     endToEnd,
+    storeAndForward,
+    record,
+    throughput,
+    whoGetsIt,
+    whoWaits,
     waitOrSend,
     slowSubscriber,
     broadcast,
@@ -49,6 +59,7 @@ export const family: Family = {
     socket,
     fittingWindow,
     post,
+    layers,
     phases,
     pageLoad,
     overUdp,

@@ -5,20 +5,25 @@ export const topics: readonly Topic[] = [
     name: { en: 'Sync vs async', zh: '同步与异步' },
     aliases:
       'synchronous, asynchronous, sync, async, blocking, non-blocking, request-response, stop and wait, 同步, 异步, 阻塞, 非阻塞, asynchronous communication, synchronous communication, 异步通信, 同步通信, 停止等待',
-    scenarios: ['message-wait-or-send', 'message-slow-subscriber'],
+    scenarios: ['message-wait-or-send', 'message-who-waits', 'message-slow-subscriber'],
     listed: true,
   },
   {
+    name: { en: 'Point to point', zh: '点对点' },
+    aliases: 'point-to-point, unicast, messaging patterns, 单播, 点到点, 点对点通信, 通信模式',
+    scenarios: ['message-patterns', 'message-who-waits'],
+  },
+  {
     name: { en: 'Publish/subscribe', zh: '发布订阅' },
-    aliases: 'pub/sub, fan-out, topic, subscriber, publisher, 发布者, 订阅者, 主题',
-    scenarios: ['message-slow-subscriber'],
+    aliases: 'pub/sub, fan-out, topic, subscriber, publisher, 发布者, 订阅者, 主题, 发布/订阅',
+    scenarios: ['message-slow-subscriber', 'message-patterns'],
     listed: true,
   },
   {
     name: { en: 'Broadcast', zh: '广播' },
     aliases:
       'multicast, flooding, spanning tree, STP, broadcast storm, 组播, 多播, 生成树, 广播风暴, group communication, 组通信',
-    scenarios: ['message-broadcast', 'message-storm'],
+    scenarios: ['message-broadcast', 'message-patterns', 'message-storm'],
     listed: true,
   },
   {
@@ -32,7 +37,7 @@ export const topics: readonly Topic[] = [
     name: { en: 'HTTP', zh: 'HTTP' },
     aliases:
       'HTTP/1.1, HTTP/2, h2, REST, web, browser, page load, 网页, 浏览器, application layer, World Wide Web, WWW, client-server, 应用层, 万维网, 超文本传输协议',
-    scenarios: ['message-phases', 'message-page-load'],
+    scenarios: ['message-phases', 'message-page-load', 'message-layers'],
     protocol: 'http',
     listed: true,
   },
@@ -110,14 +115,34 @@ export const topics: readonly Topic[] = [
   {
     name: { en: 'Delay', zh: '延迟' },
     aliases:
-      'latency, RTT, bandwidth, throughput, propagation delay, transmission delay, 时延, 带宽, 吞吐量, performance, packet switching, store and forward, 通信延迟, 性能指标, 分组交换, 存储转发',
-    scenarios: ['message-end-to-end', 'message-phases', 'message-window'],
+      'latency, RTT, bandwidth, propagation delay, transmission delay, 时延, 带宽, performance, 通信延迟, 性能指标, 发送时延, 传播时延',
+    scenarios: ['message-end-to-end', 'message-store-and-forward', 'message-phases', 'message-window'],
+  },
+  {
+    name: { en: 'Store and forward', zh: '存储转发' },
+    aliases: 'packet switching, message switching, 分组交换, 报文交换',
+    scenarios: ['message-store-and-forward'],
+  },
+  {
+    name: { en: 'Throughput', zh: '吞吐量' },
+    aliases: 'goodput, 吞吐率',
+    scenarios: ['message-throughput', 'message-window'],
+  },
+  {
+    name: { en: 'Formulas', zh: '公式' },
+    aliases: 'formula, equation, 计算公式',
+    scenarios: ['message-store-and-forward', 'message-throughput', 'message-end-to-end'],
+  },
+  {
+    name: { en: 'Protocol layers', zh: '协议分层' },
+    aliases: 'encapsulation, protocol stack, headers, 封装, 协议栈, 首部',
+    scenarios: ['message-layers'],
   },
   {
     name: { en: 'Serialisation', zh: '序列化' },
     aliases:
-      'serialization, encoding, JSON, Protobuf, Protocol Buffers, CBOR, MessagePack, 编码, marshalling, data representation, 编组, 数据表示',
-    scenarios: ['message-encodings'],
+      'serialization, encoding, JSON, Protobuf, Protocol Buffers, CBOR, MessagePack, 编码, marshalling, data representation, 编组, 数据表示, decoding, 消息编码, 解码',
+    scenarios: ['message-encodings', 'message-record'],
   },
   {
     name: { en: 'Timeout', zh: '超时' },
@@ -137,7 +162,7 @@ export const topics: readonly Topic[] = [
   {
     name: { en: 'Reliability', zh: '可靠性' },
     aliases: 'reliable delivery, reliable communication, 可靠传输, 可靠通信',
-    scenarios: ['message-delivery', 'message-receipt', 'message-socket'],
+    scenarios: ['message-throughput', 'message-delivery', 'message-receipt', 'message-socket'],
   },
   {
     name: { en: 'Packet capture', zh: '抓包' },
@@ -147,9 +172,11 @@ export const topics: readonly Topic[] = [
 ];
 
 export const variants = [
-  ['message-wait-or-send', 'message-receipt', 'message-end-to-end', 'message-encodings'],
+  ['message-wait-or-send', 'message-who-waits', 'message-receipt'],
+  ['message-store-and-forward', 'message-end-to-end', 'message-throughput'],
+  ['message-record', 'message-encodings'],
   ['message-slow-subscriber', 'message-delivery', 'message-causal-order'],
-  ['message-broadcast', 'message-storm'],
+  ['message-broadcast', 'message-patterns', 'message-storm'],
   [
     'message-socket',
     'message-hello',
@@ -158,7 +185,7 @@ export const variants = [
     'message-raft-over-tcp',
     'message-refused',
   ],
-  ['message-phases', 'message-post', 'message-chunks', 'message-eavesdropper'],
+  ['message-phases', 'message-layers', 'message-post', 'message-chunks', 'message-eavesdropper'],
   ['message-page-load', 'message-over-udp', 'message-pipelining', 'message-flow-control', 'message-go-away'],
   ['message-deadline', 'message-cancellation', 'message-stream'],
 ];

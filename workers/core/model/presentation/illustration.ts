@@ -1,8 +1,9 @@
 /** Pictures that show an algorithm's reason at one event. Each is a view on the stage with the name of its `kind`. */
 import type { LinkId, NodeId } from '../topology.ts';
+import type { Diagram } from './diagram.ts';
 import type { TextRef } from './view.ts';
 
-export type Illustration = Majorities | Turns | RouterMaps | Queues;
+export type Illustration = Majorities | Turns | RouterMaps | Queues | Diagram;
 
 export type DrawnNode = { readonly node: NodeId; readonly isUp: boolean };
 

@@ -21,6 +21,11 @@ export const stageViewKinds = [
   'window',
   'waterfall',
   'delays',
+  'timing',
+  'delivery',
+  'bytes',
+  'throughput',
+  'layers',
 ] as const;
 
 export type StageViewKind = (typeof stageViewKinds)[number];

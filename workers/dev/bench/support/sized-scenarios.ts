@@ -22,6 +22,7 @@ const examples: { readonly [protocol: string]: Example } = {
   service: { id: 'system-cache-stampede', copied: 'users' },
   kv: { id: 'raft-snapshot', copied: 'C1' },
   tcp: { id: 'broker-sensors', copied: 's2' },
+  'store-and-forward': { id: 'message-store-and-forward', copied: 'B' },
   udp: { id: 'message-socket', copied: 'C', transport: 'udp' },
   quic: { id: 'message-over-udp', copied: 'C', transport: 'quic' },
   tls: { id: 'message-phases', copied: 'C' },

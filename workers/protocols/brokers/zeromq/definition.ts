@@ -5,6 +5,7 @@ import { zeromqBytes } from './bytes.ts';
 import { zeromqAccounting, zeromqBugs, zeromqInvariants, zeromqMetrics } from './checks.ts';
 import { zeromqView } from './panels.ts';
 import { zeromq } from './protocol.ts';
+import { zeromqQueues } from './queues.ts';
 import { zeromqRequests, zeromqSettings } from './settings.ts';
 import { zeromqWarnings } from './warnings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
@@ -24,6 +25,7 @@ export const zeromqDefinition = defineEntry({
     publishedRate,
     handledRate,
     zeromqAccounting.messages,
+    zeromqQueues,
   ],
   headline: zeromqAccounting.headline,
   keyMetric: 'messagesUnderWay',

@@ -48,9 +48,13 @@ export function newPipe(self: Process, peer: NodeId, connection: number, connect
   };
 }
 
-/** The writer learns of the reader's progress only at intervals. */
-export function isFull({ config: { SNDHWM } }: Process, { written, read }: Pipe): boolean {
-  return SNDHWM > 0 && written - (read - (read % lowWaterOf(SNDHWM))) >= SNDHWM;
+/** The messages that have left a queue, but still count: the writer learns of the reader's progress only at intervals. */
+export function countUnreported({ read }: Pipe, highWater: number): number {
+  return highWater > 0 ? read % lowWaterOf(highWater) : 0;
+}
+
+export function isFull({ config: { SNDHWM } }: Process, pipe: Pipe): boolean {
+  return SNDHWM > 0 && pipe.written - pipe.read + countUnreported(pipe, SNDHWM) >= SNDHWM;
 }
 
 export function tellTcp(self: Process, call: SocketCall): void {

@@ -10,8 +10,8 @@ export const didItArrive: CourseLesson = {
     {
       when: { time: 490 * MILLISECOND, note: 'patterns.send', after: 20 * MILLISECOND },
       says: {
-        en: 'Acknowledgements make delivery reliable on a network that loses messages. Ann sends Ben a message. She cannot see whether it arrives.',
-        zh: '网络会丢消息，可靠的投递要靠确认。Ann 给 Ben 发了一条消息，她看不到消息是否送达。',
+        en: 'Without acknowledgements, Ann cannot see whether her message reaches Ben.',
+        zh: '没有确认，Ann 就无从知道消息是否到了 Ben 那里。',
       },
     },
     {
@@ -98,8 +98,8 @@ export const didItArrive: CourseLesson = {
     {
       when: { note: 'patterns.acknowledged' },
       says: {
-        en: 'In short: a sender cannot tell a lost message from a lost acknowledgement. With retries and discarded duplicates, each message is still handled exactly once, as long as one copy arrives and the receiver remembers the numbers.',
-        zh: '小结：发送方分不清丢的是消息还是确认。没有确认就重试，重复的就丢弃，只要有一份送到，接收方又记得编号，每条消息就恰好处理一次。',
+        en: 'In short: retries, with duplicates discarded, handle a message exactly once if any copy arrives.',
+        zh: '小结：重传加上去重，只要有一份副本到达，消息就恰好处理一次。',
       },
     },
   ],

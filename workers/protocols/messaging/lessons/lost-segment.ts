@@ -10,22 +10,22 @@ export const lostSegment: CourseLesson = {
     {
       when: { note: 'tcp.connect', after: 12 * MILLISECOND },
       says: {
-        en: 'TCP delivers bytes complete and in order over a network that may lose packets. The client C first opens a connection to the server S with a packet called SYN.',
-        zh: '网络可能丢包，TCP 却要把字节完整、按序地送到。客户端 C 先发一个叫 SYN 的包，和服务器 S 建立连接。',
+        en: 'TCP first opens a connection: the client C sends a SYN to the server S.',
+        zh: 'TCP 先建立连接：客户端 C 向服务器 S 发出 SYN。',
       },
     },
     {
       when: { note: 'tcp.send', after: 12 * MILLISECOND },
       says: {
-        en: 'C cuts its data into numbered pieces, the segments, and sends {segments} without waiting. That limit is its congestion window.',
-        zh: 'C 把数据切成带编号的“报文段”，一口气发出 {segments} 个。不等回音最多能发多少，由“拥塞窗口”决定。',
+        en: 'C cuts its data into segments, and sends {segments} without waiting: its congestion window.',
+        zh: 'C 把数据切成报文段，一次发出 {segments} 个，这就是它的拥塞窗口。',
       },
     },
     {
       when: { note: 'tcp.acknowledged' },
       says: {
-        en: 'S answers with acknowledgements, or ACKs, which name the next byte that it expects. Each ACK widens the window, here from {was} to {window}. This growth is called slow start.',
-        zh: 'S 用“确认”（ACK）作答，写明自己接下来要哪个字节。每收到一个确认，窗口就变大一点，这次从 {was} 变成 {window}。这个阶段叫“慢启动”。',
+        en: 'In slow start, each acknowledgement (ACK) widens the window, here from {was} to {window}.',
+        zh: '慢启动阶段，每收到一个确认（ACK），窗口就变大，这次从 {was} 变成 {window}。',
       },
     },
     {
@@ -47,22 +47,22 @@ export const lostSegment: CourseLesson = {
         ],
         reveal: { note: 'tcp.fast-retransmit' },
         explains: {
-          en: 'Each later segment makes S repeat its ACK. At the third duplicate, C resends: a fast retransmit. It also halves its window, which had grown to {before} segments.',
-          zh: '后面每到一个报文段，S 就重复一次同样的确认。收到第三个重复确认，C 立即重传，这叫“快速重传”。同时，它把已经涨到 {before} 个报文段的窗口减半。',
+          en: 'At the third duplicate ACK, C resends the segment: a fast retransmit.',
+          zh: '收到第三个重复确认，C 立即重传，这叫“快速重传”。',
         },
       },
     },
     {
       when: { note: 'tcp.mended' },
       says: {
-        en: 'The gap is closed. C takes a loss as a sign of an overloaded network, and has halved the window that it had by then, to {window}.',
-        zh: '缺口补上了。C 把丢包看作网络拥塞的信号，已经把当时的窗口减半，降到 {window}。',
+        en: 'The gap is closed, and C has halved its window to {window}, since a loss suggests overload.',
+        zh: '缺口补上了。C 把丢包看作拥塞的信号，已把窗口减半到 {window}。',
       },
     },
     {
       says: {
-        en: 'C sends 104 segments. Choose one to lose so that no duplicate ACKs help, and C has to wait for its timer: a timeout.',
-        zh: 'C 一共发 104 个报文段。挑一个让它丢失，使重复确认帮不上忙，C 只能等定时器到期，也就是“超时”。',
+        en: 'Lose one of the 104 segments so that C has to wait for its timer.',
+        zh: '从 104 个报文段里挑一个丢掉，使 C 只能等到超时再重传。',
       },
       task: {
         goal: [{ kind: 'notes', note: 'tcp.timeout', from: 1 }],
@@ -79,8 +79,8 @@ export const lostSegment: CourseLesson = {
     {
       when: { note: 'tcp.closed', slots: { node: 'S' } },
       says: {
-        en: 'In short: TCP numbers its bytes and resends what is not acknowledged. Duplicate ACKs reveal a loss in about one round trip. If too few segments follow the lost one, only the much slower timeout does.',
-        zh: '小结：TCP 给字节编号，没被确认的就重传。靠重复确认，大约一个往返就能发现丢包；如果丢的报文段后面数据太少，就只能等慢得多的超时。',
+        en: 'In short: duplicate ACKs reveal a loss in one round trip; without them, only the slow timeout does.',
+        zh: '小结：重复确认一个往返就能暴露丢包；没有它，就只能等慢得多的超时。',
       },
     },
   ],

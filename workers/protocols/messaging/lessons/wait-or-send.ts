@@ -10,15 +10,15 @@ export const waitOrSend: CourseLesson = {
     {
       when: { note: 'patterns.send', after: 0.9 * MILLISECOND },
       says: {
-        en: 'A truck has five messages for its depot. It sends synchronously: after each message it waits for the answer. An asynchronous sender would not wait.',
-        zh: '卡车有五条消息要发给仓库。它用的是同步方式：每发一条，都要等到应答。异步方式则不用等。',
+        en: 'The truck sends five messages synchronously: after each it waits for the answer.',
+        zh: '卡车 truck 同步发送五条消息：每发一条，都要等到应答。',
       },
     },
     {
       when: { note: 'patterns.blocked', slots: { waiting: 3 }, after: 5 * MILLISECOND },
       says: {
-        en: 'The other messages are ready, but the truck is blocked: it can only wait. When will it send the second message?',
-        zh: '后面的消息已经准备好，卡车却被“阻塞”了，只能干等。第二条消息什么时候发出？',
+        en: 'The other messages are ready, but the truck is blocked: when will it send the second?',
+        zh: '后面的消息已经准备好，卡车却被阻塞了：第二条何时发出？',
       },
       question: {
         choices: [
@@ -48,8 +48,8 @@ export const waitOrSend: CourseLesson = {
     {
       when: { note: 'patterns.handled', after: 3 * MILLISECOND },
       says: {
-        en: 'While an answer travels back, no message travels forward. The time from sending to the answer is the round trip, about 20 ms here.',
-        zh: '应答往回走的时候，没有消息往前走。从发出到收到应答的时间叫“往返时间”，这里约 20 ms。',
+        en: 'Each message costs a whole round trip, about 20 ms, in which the link is mostly idle.',
+        zh: '每条消息都要花一个往返时间（约 20 ms），链路大多闲着。',
       },
     },
     {
@@ -62,8 +62,8 @@ export const waitOrSend: CourseLesson = {
     {
       when: { at: { time: 0, done: 0, order: 0 } },
       says: {
-        en: 'Have all five messages handled within 45 ms. The window is the number of messages that an asynchronous sender may have unanswered.',
-        zh: '让五条消息在 45 ms 内全部处理完。“窗口”是指异步发送方最多可以有几条消息还没得到应答。',
+        en: 'Have all five handled within 45 ms; the window limits the unanswered messages.',
+        zh: '让五条消息在 45 ms 内处理完。“窗口”是最多允许几条消息没有应答。',
       },
       task: {
         goal: [{ kind: 'notes', note: 'patterns.handled', from: 5 }],
@@ -84,8 +84,8 @@ export const waitOrSend: CourseLesson = {
     {
       when: { note: 'patterns.answered', slots: { message: '5' } },
       says: {
-        en: 'In short: a synchronous sender knows before each message that the last one is done, and pays a round trip for each message. An asynchronous sender fills the link, but must keep track of what is unanswered.',
-        zh: '小结：同步发送方每次发送前都知道上一条已处理完，代价是每条消息都要等一个往返；异步发送方能把链路用满，但要自己记住哪些消息还没有应答。',
+        en: 'In short: an asynchronous sender fills the link, but must keep track of what is unanswered.',
+        zh: '小结：异步发送方能把链路用满，但要自己记住哪些消息还没有应答。',
       },
     },
   ],

@@ -1,7 +1,7 @@
 import type { MessageBytes } from '../../../core/model/bytes.ts';
 import { hexOf } from '../../../wire/kinds/hex.ts';
 import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
-import { formats, readingOf } from './encoding.ts';
+import { codecNameOf, encodeRecord, recordOf } from './encoding.ts';
 import type { Config, Message, State } from './state.ts';
 
 /** Datagrams: a sensor's encoded readings, or else a short readable text padded with zeros to the configured size. */
@@ -9,10 +9,11 @@ export const patternsBytes: MessageBytes<Message, State, Config> = {
   below: { udp: 49_151 },
   format: 'data',
   filled: true,
-  contentOf: ({ kind }, { encoding }) => (kind === 'Message' && encoding !== 'none' ? formats[encoding] : null),
-  fields(message, { bytes, config: { encoding, readings } }) {
+  contentOf: ({ kind }, config) => (kind === 'Message' ? codecNameOf(config) : null),
+  fields(message, { bytes, config }) {
+    const { encoding } = config;
     if (message.kind === 'Message' && encoding !== 'none') {
-      return { data: { hex: hexOf(readingOf(encoding, message.origin, message.number, readings)) } };
+      return { data: { hex: hexOf(encodeRecord(encoding, recordOf(config, message.origin, message.number))) } };
     }
     const words =
       message.kind === 'Graft'

@@ -7,6 +7,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { causalOrder, configAt, fifoOrder, totalOrder } from './checks-order.ts';
 import { hasSeen, withSeen, type SeenNumbers } from '../../shared/streams/duplicates.ts';
 import { onTheWay, tallied } from './tally.ts';
+import { encodeRecord, recordOf } from './encoding.ts';
 import { isAnswered } from './next-hops.ts';
 import { offUnless } from '../../shared/folds/access.ts';
 import { patterns } from './protocol.ts';
@@ -78,6 +79,18 @@ export const patternsMetrics: readonly Metric[] = [
   foldMetric('messageThroughputKbps', tallied, ({ bytes }, { time }) =>
     time === 0 ? null : (bytes * 8) / 1000 / (time / SECOND),
   ),
+  {
+    name: 'recordBytes',
+    concerns: ({ processes }) => processes.some(({ config }) => config['record'] === 'single'),
+    on: ['patterns.send'],
+    initial: null,
+    step(_before, event, worldView) {
+      const config = configAt(worldView, event);
+      if (!config || config.encoding === 'none') return null;
+      return encodeRecord(config.encoding, recordOf(config, event.node!, 1)).length;
+    },
+    read: (bytes) => (typeof bytes === 'number' ? bytes : null),
+  },
   foldMetric('messageReliability', tallied, (value) => {
     const decided = value.wanted - onTheWay(value);
     return decided === 0 ? null : value.delivered / decided;

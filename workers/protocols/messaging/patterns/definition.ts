@@ -12,6 +12,10 @@ import { patternsWaiting } from './charts/waiting.ts';
 import { patternsRequests, patternsSettings } from './settings.ts';
 import { metricResult, singleBrokerResult } from '../../shared/results.ts';
 import { patternsMessages } from './charts/messages.ts';
+import { patternsDelivery } from './charts/delivery.ts';
+import { patternsEncodings } from './charts/encodings.ts';
+import { patternsThroughput } from './charts/throughput.ts';
+import { patternsTiming } from './charts/timing.ts';
 import { patternsConditions } from './conditions.ts';
 
 /** Up to this many messages per sender count as one finite job. More, or 0 (unlimited), count as steady traffic. */
@@ -29,7 +33,17 @@ export const patternsDefinition = defineEntry({
   invariants: patternsInvariants,
   metrics: patternsMetrics,
   unlistedMetrics: ['messagesWanted', 'messagesOnTheWay', 'messageThroughputKbps', 'messageReliability'],
-  charts: [patternsActivity, patternsSums, patternsWaiting, deliveredAgain, patternsMessages],
+  charts: [
+    patternsActivity,
+    patternsSums,
+    patternsWaiting,
+    deliveredAgain,
+    patternsMessages,
+    patternsTiming,
+    patternsDelivery,
+    patternsThroughput,
+    patternsEncodings,
+  ],
   bytes: patternsBytes,
   headline: patternsHeadline,
   keyMetric: 'messageCopies',

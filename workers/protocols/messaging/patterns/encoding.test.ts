@@ -1,7 +1,10 @@
 // The same readings in four encodings. The encoders themselves are judged beside other libraries in workers/wire.
 import { expect, test } from 'vitest';
-import { readingOf } from './encoding.ts';
+import { encodeRecord, recordOf, type Encoding } from './encoding.ts';
 import { network, runTo } from './testing/network.ts';
+
+const readingOf = (encoding: Encoding, sensor: string, number: number, readings: number) =>
+  encodeRecord(encoding, recordOf({ record: 'series', readings, sensorId: 1, temperature: 0 }, sensor, number));
 
 test('a hundred temperatures: CBOR has 3 bytes for each, MessagePack 9 for each with a fraction, Protocol Buffers 4, and JSON its digits', () => {
   // {"sensor":"a","number":1,"temperatures":[-10,-6.5,-3]}

@@ -4,7 +4,7 @@ import { extended } from '../../../core/util/json.ts';
 import { tableGet, tableSet } from '../../../core/util/table.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { readingOf } from './encoding.ts';
+import { encodeRecord, recordOf } from './encoding.ts';
 import { withSeen } from '../../shared/streams/duplicates.ts';
 import { labelOf, messageKey, messageIdOf, streamKey, type MessageId } from '../../shared/streams/message-id.ts';
 import { sendCopies, settle } from './retransmission.ts';
@@ -64,8 +64,9 @@ export function sendDue(self: Process, state: State): State {
 }
 
 /** Bytes of the next message on the link. */
-function sizeOf({ id, config: { encoding, readings, bytes } }: Process, { begun }: State): number {
-  return encoding === 'none' ? bytes : Math.max(SMALLEST, HEADERS + readingOf(encoding, id, begun, readings).length);
+function sizeOf({ id, config }: Process, { begun }: State): number {
+  if (config.encoding === 'none') return config.bytes;
+  return Math.max(SMALLEST, HEADERS + encodeRecord(config.encoding, recordOf(config, id, begun)).length);
 }
 
 /** Sends a message of its own. */

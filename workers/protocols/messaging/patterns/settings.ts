@@ -63,6 +63,10 @@ export const patternsSettings = {
   },
   /** Readings in a message. */
   readings: { type: 'integer', default: 100, minimum: 1, maximum: 10_000 },
+  /** What an encoded message holds: `readings` temperatures, or only `sensorId` and `temperature`. */
+  record: { type: 'text', choices: ['series', 'single'], default: 'series', isAdded: true },
+  sensorId: { type: 'integer', default: 7, minimum: 1, maximum: 1_000_000_000, isAdded: true },
+  temperature: { type: 'number', default: 21.5, minimum: -273, maximum: 10_000, isAdded: true },
   /** Each receiver's handling time per message, in order; the last value applies to the remaining receivers. */
   handling: { type: 'duration', list: true, default: [10 * MILLISECOND], maximum: HOUR },
   handlingSpread: { type: 'text', choices: ['constant', 'exponential'], default: 'constant' },

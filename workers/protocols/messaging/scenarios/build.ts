@@ -1,6 +1,7 @@
 import type { linkSettings } from '../../../core/model/parameter.ts';
-import type { Scenario } from '../../../core/model/scenario.ts';
-import type { LinkDirection, LinkSpec, NodeSpec, Topology } from '../../../core/model/topology.ts';
+import type { ProcessSpec, Scenario } from '../../../core/model/scenario.ts';
+import type { LinkDirection, LinkSpec, NodeId, NodeSpec, Topology } from '../../../core/model/topology.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
 import {
   builderOf,
   linkParameters,
@@ -14,6 +15,7 @@ import { dnsSettings } from '../dns/settings.ts';
 import { grpcSettings } from '../grpc/settings.ts';
 import { httpSettings } from '../http/settings.ts';
 import { patternsSettings } from '../patterns/settings.ts';
+import { storeAndForwardSettings } from '../store-and-forward/settings.ts';
 import { tcpSettings } from '../tcp/settings.ts';
 import { tlsSettings } from '../tls/settings.ts';
 
@@ -23,6 +25,7 @@ export const messageScenario = builderOf('message', {
   grpc: grpcSettings,
   http: httpSettings,
   patterns: patternsSettings,
+  'store-and-forward': storeAndForwardSettings,
   tcp: tcpSettings,
   tls: tlsSettings,
 });
@@ -47,4 +50,16 @@ export function patternsScenario({ nodes, links, config, parameters, quantities 
     opening: { time: 0, speed: 0.01 },
     ...rest,
   });
+}
+
+/** One of several groups of programs in a run, each with its own settings and figures. */
+export function patternsCluster(
+  cluster: string,
+  senders: readonly NodeId[],
+  receivers: readonly NodeId[],
+  config: JsonObject,
+  broker: readonly NodeId[] = [],
+): ProcessSpec {
+  const nodes = [...senders, ...broker, ...receivers];
+  return { protocol: 'patterns', nodes, cluster, config: { senders, receivers, broker, ...config } };
 }

@@ -7,6 +7,7 @@ import { noCharts, lineChart } from '../../shared/charts/readings.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
 import { received, sent } from './checks/arrivals.ts';
 import { LISTENING_PORT } from './connection-key.ts';
+import { tcpTiming } from './timing-diagram.ts';
 
 /** `connections`: for each curve its two nodes, and the port of the end that opened its connection. */
 type Windows = {
@@ -76,4 +77,4 @@ const timeoutChart: ChartFold<readonly Curve[]> = {
   read: (lines) => (lines.length ? lineChart('timeouts', 'tcp.chart.waited', 'time', lines) : noCharts),
 };
 
-export const tcpCharts: readonly ChartFold[] = [windowChart, timeoutChart];
+export const tcpCharts: readonly ChartFold[] = [windowChart, timeoutChart, tcpTiming];

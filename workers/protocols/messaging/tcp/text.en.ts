@@ -184,6 +184,9 @@ export const texts = {
   'tcp.chart.waited': 'How long TCP waited before its last timeout',
   'tcp.chart.timeout': 'timeout: no ACK for {waited} ms',
   'tcp.chart.duplicates': 'duplicate ACKs',
+  'tcp.role.client': 'client',
+  'tcp.role.server': 'server',
+  'tcp.wait.gap': 'the program waits for the gap',
   'tcp.chart.window': 'Congestion window (segments)',
 
   'setting.tcp.bytes': 'bytes to send',

@@ -154,6 +154,9 @@ export const texts = {
   'tcp.chart.waited': 'TCP 最近一次超时重传前等了多久',
   'tcp.chart.timeout': '超时：{waited} ms 未收到确认',
   'tcp.chart.duplicates': '重复确认',
+  'tcp.role.client': '客户端',
+  'tcp.role.server': '服务器',
+  'tcp.wait.gap': '应用程序等待缺口补齐',
   'tcp.chart.window': '拥塞窗口（段）',
 
   'setting.tcp.bytes': '要发送的字节数',

@@ -1,6 +1,7 @@
 /** The activity of senders and receivers over time: waiting, working, and lost messages. */
 import { isNote, type Note } from '../../../../core/model/note.ts';
 import type { ActivityRow, ChartFold } from '../../../../core/model/presentation/chart.ts';
+import type { Crossing } from '../../../../core/model/presentation/diagram.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import { joinNames, splitNames } from '../../../../core/util/names.ts';
@@ -10,7 +11,7 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
 import { downedBy, stateOf } from '../../../shared/folds/access.ts';
 import { patterns } from '../protocol.ts';
-import { bandsOf, extendLadder, type Ladder } from './ladder.ts';
+import { bandsOf, extendLadder } from './ladder.ts';
 import { commonConfig } from './sums.ts';
 
 type Span = ActivityRow['spans'][number];
@@ -29,7 +30,7 @@ type NodeActivity = {
   worked: Nanoseconds;
 };
 
-type Value = { all: Table<NodeActivity>; ladder: Ladder };
+type Value = { all: Table<NodeActivity>; ladder: Crossing[] };
 
 const noActivity = (): NodeActivity => ({
   spans: [],

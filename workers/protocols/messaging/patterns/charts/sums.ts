@@ -4,7 +4,7 @@ import type { WorldView } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
 import { configOf } from '../../../shared/folds/access.ts';
-import { readingOf, type Encoding } from '../encoding.ts';
+import { encodeRecord, encodings, recordOf } from '../encoding.ts';
 import { patterns } from '../protocol.ts';
 import { HEADERS, SMALLEST } from '../size.ts';
 import type { Config } from '../state.ts';
@@ -27,25 +27,24 @@ function delaySum({ delivered, delaySum: all, transmissionSum, propagationSum }:
   };
 }
 
-/** The configuration, which is the same on all nodes. */
+/** The configuration, which is the same on all nodes of a cluster. */
 export function commonConfig(worldView: WorldView): Config | undefined {
-  const [node = ''] = worldView.nodes;
+  const node = worldView.nodes.find((each) => configOf(patterns, worldView, each)) ?? '';
   return configOf(patterns, worldView, node);
 }
-
-const encodings: readonly Encoding[] = ['json', 'cbor', 'messagepack', 'protobuf'];
 
 /**
  * The first reading in each encoding: its bytes with all headers, and how long its sender's link takes to transmit
  * them.
  */
 function encodingSums(worldView: WorldView): readonly TextRef[] {
-  const { encoding = 'none', readings = 0, senders: [sender = ''] = [] } = commonConfig(worldView) ?? {};
+  const config = commonConfig(worldView);
+  const [sender = ''] = config?.senders ?? [];
   const link = worldView.links.find(({ ends }) => ends.includes(sender));
   const bandwidth = link?.directions[link.ends[0] === sender ? 0 : 1].bandwidth ?? 0;
-  if (encoding === 'none' || bandwidth === 0) return [];
+  if (!config || config.encoding === 'none' || bandwidth === 0) return [];
   return encodings.map((form) => {
-    const bytes = Math.max(SMALLEST, HEADERS + readingOf(form, sender, 1, readings).length);
+    const bytes = Math.max(SMALLEST, HEADERS + encodeRecord(form, recordOf(config, sender, 1)).length);
     return {
       key: `patterns.sum.${form}`,
       args: { bytes, time: round((8 * bytes * SECOND) / bandwidth / MILLISECOND) },
@@ -59,9 +58,13 @@ function isComplete(seen: Tally, worldView: WorldView): boolean {
   return messages > 0 && seen.messages >= messages * senders.length && seen.delivered === seen.wanted;
 }
 
+/** The idle time after a transfer would give a quick one and a slow one the same throughput. */
+export function measuredTime(seen: Tally, now: Nanoseconds, worldView: WorldView): Nanoseconds {
+  return isComplete(seen, worldView) ? seen.lastDeliveryAt || now : now;
+}
+
 function measuredSums(seen: Tally, now: Nanoseconds, worldView: WorldView): readonly TextRef[] {
-  // The idle time after a transfer would give a quick one and a slow one the same throughput.
-  const time = isComplete(seen, worldView) ? seen.lastDeliveryAt || now : now;
+  const time = measuredTime(seen, now, worldView);
   const { bytes, delivered, copies, wanted } = seen;
   const sent = wanted - onTheWay(seen);
   const hasRetries = commonConfig(worldView)?.delivery !== 'at-most-once';

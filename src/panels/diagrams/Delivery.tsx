@@ -1,0 +1,284 @@
+import type { ReactNode } from 'react';
+import type { DeliveryDiagram, DeliveryNode, MessageQueue } from '../../../workers/core/model/presentation/diagram.ts';
+import { MILLISECOND } from '../../../workers/core/model/time.ts';
+import { formatDuration } from '../../base/i18n/format.ts';
+import { useText } from '../../base/i18n/text.ts';
+import type { LinkAt } from '../../run/state/types.ts';
+import { textWidth } from '../../stage/layout/geometry.ts';
+import { classes } from '../../stage/scene/classes.ts';
+import { NothingYet } from '../shared/NothingYet.tsx';
+import type { StageViewProps } from '../shared/stage-view.ts';
+import { axisEnd } from './delay-terms.ts';
+import { layOut, type Box, type Layout } from './delivery-layout.ts';
+import { nameOf, NodeShape, Packets, useNow, Wire, type Now, type Point } from './network.tsx';
+import { Label, Sheet, sizeFor, useDiagrams, useWords } from './Sheet.tsx';
+
+/** The heights of the title, and of the line below the network. */
+const [TITLE, FOOT] = [62, 40];
+
+/** The last complete wait, until the current one is longer. */
+function waited({ wait }: DeliveryDiagram, time: number): number {
+  if (!wait) return 0;
+  return wait.until === null ? Math.max(wait.before, time - wait.from) : wait.until - wait.from;
+}
+
+/** Each sender with its receivers, side by side. The mark names a sender, and dims the others. */
+export function Delivery(props: StageViewProps): ReactNode {
+  const { session, view } = props;
+  const all = useDiagrams(props, 'delivery');
+  const now = useNow(session);
+  if (all.length === 0 || !now) return <NothingYet session={session} view={view} />;
+  const size = sizeFor(props);
+  const isMarked = ({ nodes }: DeliveryDiagram) => nodes[0]!.node === view.mark;
+  const diagrams = size.isNarrow && all.some(isMarked) ? all.filter(isMarked) : all;
+  const width = size.width / diagrams.length;
+  const longest = axisEnd(Math.max(...diagrams.map((diagram) => waited(diagram, now.time))));
+  return (
+    <Sheet size={size}>
+      {diagrams.map((diagram, at) => (
+        <g key={at} transform={`translate(${at * width})`}>
+          {at > 0 ? <path className="divider" d={`M0 24V${size.height - 24}`} /> : null}
+          <g className={diagrams.some(isMarked) && !isMarked(diagram) ? 'is-dim' : undefined}>
+            <Group diagram={diagram} now={now} width={width} height={size.height} longest={longest} />
+          </g>
+        </g>
+      ))}
+    </Sheet>
+  );
+}
+
+type Props = { readonly diagram: DeliveryDiagram; readonly now: Now };
+type GroupProps = Props & { readonly width: number; readonly height: number; readonly longest: number };
+
+/** A link is as bad as its worst copy. */
+function lookOf({ copies }: DeliveryDiagram, { spec: { ends } }: LinkAt): string {
+  const own = copies.filter(({ from, to }) => ends.includes(from) && ends.includes(to));
+  if (own.length === 0) return 'is-idle';
+  if (own.every(({ state }) => state === 'lost')) return 'is-lost';
+  return own.some(({ state }) => state === 'wasted') ? 'is-wasted' : 'is-used';
+}
+
+function Group({ diagram, now, width, height, longest }: GroupProps): ReactNode {
+  const [text, words] = [useText(), useWords(now.session)];
+  const { nodes, sum, wait } = diagram;
+  const find = (id: string) => nodes.find(({ node }) => node === id);
+  const links = now.frame.links.filter(({ spec }) => spec.ends.every(find));
+  const room: Box = { x: 8, y: TITLE, width: width - 16, height: height - TITLE - FOOT };
+  const widthOf = (node: string) => textWidth(nameOf(now, text, node, find(node)?.role), 24, true) + 28;
+  const layout = layOut(
+    diagram,
+    links.map(({ spec }) => spec),
+    room,
+    widthOf,
+  );
+  const isSpare = (to: string) => sum !== undefined && find(to)?.has === true;
+  return (
+    <>
+      <Label className="term" x={width / 2} y={34} size={28} room={width - 12} text={words(diagram.title)} />
+      {diagram.outgoing && layout.isAcross ? <Programs diagram={diagram} layout={layout} /> : null}
+      {links.map((link) => (
+        <Wire
+          key={link.spec.id}
+          now={now}
+          link={link}
+          course={layout.courseOf(link.spec)}
+          look={diagram.outgoing ? '' : lookOf(diagram, link)}
+        />
+      ))}
+      {layout.isAcross ? <Queues diagram={diagram} now={now} links={links} layout={layout} /> : null}
+      {links.map((link) => (
+        <Packets
+          key={link.spec.id}
+          now={now}
+          link={link}
+          course={layout.courseOf(link.spec)}
+          side={width < 300 ? 24 : 34}
+          isSpare={isSpare}
+        />
+      ))}
+      {nodes.map((each) => (
+        <Member key={each.node} member={each} now={now} layout={layout} width={width} />
+      ))}
+      {wait ? (
+        <Wait
+          diagram={diagram}
+          now={now}
+          width={layout.isAcross ? width / 2.5 : width}
+          height={height}
+          longest={longest}
+        />
+      ) : null}
+      {sum && !wait ? (
+        <Label className="term k-orange" x={width / 2} y={height - 26} size={26} room={width - 12} text={words(sum)} />
+      ) : null}
+    </>
+  );
+}
+
+type MemberProps = {
+  readonly member: DeliveryNode;
+  readonly now: Now;
+  readonly layout: Layout;
+  readonly width: number;
+};
+
+function Member({ member: { node, role, has, says, queue }, now, layout, width }: MemberProps): ReactNode {
+  const [text, words] = [useText(), useWords(now.session)];
+  const box = layout.boxOf(node);
+  const [below, after] = [box.y + box.height / 2 + 18, box.x + box.width / 2 + 8];
+  const isBeside =
+    layout.isAcross === (role === undefined) && textWidth(says ? words(says) : '', 20, true) < width - after;
+  // Below a sender, the words make way for its link.
+  const isAside = !isBeside && !layout.isAcross && role !== undefined;
+  const x = isBeside ? after : box.x + (isAside ? 22 : 0);
+  const place = { x, y: isBeside ? box.y : below, room: isBeside || isAside ? width - x - 4 : 1.5 * box.width };
+  return (
+    <>
+      <NodeShape now={now} node={node} role={role} isLit={has} {...box} />
+      {says ? (
+        <Label
+          className={classes('halo', { 'term k-blue': has || role !== undefined, start: isBeside || isAside })}
+          size={20}
+          text={words(says)}
+          {...place}
+        />
+      ) : null}
+      {queue?.length && !layout.isAcross ? (
+        <Label
+          className="term k-orange halo"
+          x={box.x}
+          y={below + 24}
+          size={20}
+          room={1.5 * box.width}
+          text={text('diagrams.queued', { count: queue.length })}
+        />
+      ) : null}
+    </>
+  );
+}
+
+/** How long the sender has stood still for its latest message. */
+function Wait({ diagram, now, width, height, longest }: GroupProps): ReactNode {
+  const text = useText();
+  const time = waited(diagram, now.time);
+  const hasGoneOn = diagram.wait?.until === diagram.wait?.from;
+  const rounded = time < 10 * MILLISECOND ? time : Math.round(time / MILLISECOND) * MILLISECOND;
+  const says = hasGoneOn ? text('diagrams.goes-on') : text('diagrams.waits', { time: formatDuration(rounded) });
+  const length = Math.min(400, width - 48);
+  return (
+    <g className={hasGoneOn ? 'k-blue' : 'k-orange'}>
+      <Label className="term" x={width / 2} y={height - 40} size={24} room={width - 12} text={says} />
+      <rect className="track" x={(width - length) / 2} y={height - 22} width={length} height={14} rx={7} />
+      <rect
+        className="filled"
+        x={(width - length) / 2}
+        y={height - 22}
+        width={(length * time) / longest}
+        height={14}
+        rx={7}
+      />
+    </g>
+  );
+}
+
+/** Encloses each program with the queues that it keeps. */
+function Programs({ diagram: { nodes }, layout }: Pick<Props, 'diagram'> & { readonly layout: Layout }): ReactNode {
+  const rows = nodes.map(({ node }) => layout.boxOf(node).y);
+  return nodes.map(({ node, queue }) => {
+    const { x, y, width } = layout.boxOf(node);
+    const [top, bottom] = queue ? [y, y] : [Math.min(...rows), Math.max(...rows)];
+    const [left, right] = queue ? [layout.entryOf(node) - 10, x + 96] : [x - width / 2 - 12, layout.exitOf(node) + 10];
+    return (
+      <rect
+        key={node}
+        className="program"
+        x={left}
+        y={top - 40}
+        width={right - left}
+        height={bottom - top + 100}
+        rx={16}
+      />
+    );
+  });
+}
+
+/** A queue stands at the end of its link, and is tied to the node that keeps it. */
+function Queues({
+  diagram,
+  links,
+  layout,
+}: Props & { readonly links: readonly LinkAt[]; readonly layout: Layout }): ReactNode {
+  const { queueWidth: width, boxOf, courseOf } = layout;
+  const courseTo = (to: string, from?: string) =>
+    links
+      .flatMap(({ spec }) => (spec.ends.includes(to) && spec.ends.includes(from ?? to) ? courseOf(spec) : []))
+      .find((course) => course.from !== to);
+  const incoming = diagram.nodes.map(({ node, queue }) => ({ owner: node, queue, start: courseTo(node)?.end }));
+  const outgoing = (diagram.outgoing ?? []).map(({ from, to, queue }) => {
+    const end = courseTo(to, from)?.start;
+    return { owner: from, queue, start: end && { x: end.x - width, y: end.y } };
+  });
+  return [...incoming, ...outgoing].map(({ owner, queue, start }, at) => {
+    const { x, y } = boxOf(owner);
+    return queue && start ? (
+      <g key={at}>
+        <path className="tie" d={`M${x} ${y}V${start.y}H${start.x}`} />
+        <Queue queue={queue} {...start} width={width} />
+      </g>
+    ) : null;
+  });
+}
+
+/** The next message stands at the right. */
+function Queue({
+  queue: { numbers, length, room, reserved = 0, dropped },
+  x,
+  y,
+  width,
+}: Point & { readonly queue: MessageQueue; readonly width: number }) {
+  const text = useText();
+  const slots = Math.min(room || Infinity, Math.floor(width / 20));
+  const pitch = (width - 8) / slots;
+  // Where the places are too few, the tiles show the share that is taken.
+  const tilesOf = (count: number) => Math.min(slots, room > slots ? Math.ceil((slots * count) / room) : count);
+  const [left, taken] = length === 0 ? [0, 0] : [tilesOf(reserved), tilesOf(reserved + length)];
+  const lookAt = (at: number) => (at < left ? 'is-left' : at < taken ? 'is-solid' : 'is-free');
+  const says = [
+    length > 0 && (dropped === 0 || width > 200) && text('diagrams.queued', { count: length }),
+    dropped > 0 && text('diagrams.dropped', { count: dropped }),
+  ];
+  return (
+    <>
+      <rect
+        className={classes('queue', { 'is-full': room > 0 && length + reserved >= room })}
+        x={x}
+        y={y - 23}
+        width={width}
+        height={46}
+        rx={10}
+      />
+      {Array.from({ length: slots }, (_, at) => (
+        <g key={at} className={`tile k-orange ${lookAt(at)}`}>
+          <rect x={x + width - 3 - (at + 1) * pitch} y={y - 18} width={pitch - 2} height={36} rx={6} />
+          {at < taken && room <= slots && pitch >= 28 ? (
+            <Label
+              x={x + width - 4 - (at + 0.5) * pitch}
+              y={y}
+              size={20}
+              room={pitch - 5}
+              text={String(numbers[at - left] ?? '')}
+            />
+          ) : null}
+        </g>
+      ))}
+      <Label
+        className={classes('halo', { 'term is-bad': dropped > 0 })}
+        x={x + width / 2}
+        y={y + 38}
+        size={20}
+        room={width}
+        text={says.filter(Boolean).join(' · ')}
+      />
+    </>
+  );
+}

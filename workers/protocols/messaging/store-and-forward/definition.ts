@@ -1,0 +1,20 @@
+import { defineEntry } from '../../../core/model/protocol.ts';
+import { storeAndForward } from './protocol.ts';
+import { storeAndForwardSettings } from './settings.ts';
+import { storeAndForwardMetrics, storeAndForwardSteps, storeAndForwardTiming } from './timing.ts';
+import { storeAndForwardAppearance } from './view.ts';
+
+export const storeAndForwardDefinition = defineEntry({
+  protocol: storeAndForward,
+  view: {
+    ...storeAndForwardAppearance,
+    project: ({ role, message, packets }) => ({ glyph: role, numbers: { message, packets } }),
+    panels: () => [],
+  },
+  settings: storeAndForwardSettings,
+  metrics: storeAndForwardMetrics,
+  keyMetric: 'lastDelayMs',
+  charts: [storeAndForwardTiming],
+  steps: storeAndForwardSteps,
+  limit: { nodes: 200 },
+});
