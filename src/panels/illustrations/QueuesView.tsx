@@ -24,7 +24,7 @@ function layOut({ rows, source, idle }: Queues, room: Size, titleWidth: number) 
   const stacked = pitch * rows.length + (idle ? IDLE : 0);
   const top = source && !isWide ? SOURCE : 0;
   const height = Math.max(top + stacked, 260);
-  const width = widthWithin(room, height, isWide && rows.length > 1 ? (source ? 1200 : 1000) : 600);
+  const width = widthWithin(room, height, isWide && source ? 1200 : hasSideTitles ? 1000 : 600);
   const left = source ? (isWide ? 470 : 36) : hasSideTitles ? Math.min(380, titleWidth + 28) : 8;
   const right = width - 16 - (rows.some(({ readers }) => readers) ? READER + 52 : 0);
   const yOf = (row: number): number => top + (height - top - stacked) / 2 + pitch * row + above + BAND / 2 + 4;

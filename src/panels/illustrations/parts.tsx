@@ -12,7 +12,7 @@ import type { StageViewProps } from '../shared/stage-view.ts';
 export type IllustrationProps<Shown> = StageViewProps & { readonly shown: Shown };
 
 const HUES = ['blue', 'orange', 'teal', 'violet'];
-const WIDTH_MAX = 1240;
+const WIDTH_MAX = 1600;
 
 /** The class that colours the thing at this place. The first three hues are those of the sliders. */
 export const hueOf = (place: number | null): string => `hue-${place === null ? 'grey' : HUES[place % HUES.length]}`;

@@ -3,13 +3,13 @@ import type { Topic } from '../../core/model/presentation/topic.ts';
 export const topics: readonly Topic[] = [
   {
     name: { en: 'Round-robin', zh: '轮询' },
-    aliases: 'RR, load balancer, load balancing, LB, nginx, HAProxy, reverse proxy, 负载均衡, 反向代理',
+    aliases: 'RR, load balancer, load balancing, LB, nginx, HAProxy, reverse proxy, 负载均衡, 轮转, 反向代理',
     scenarios: ['balance-round-robin', 'balance-turns', 'balance'],
     listed: true,
   },
   {
     name: { en: 'Weighted round-robin', zh: '加权轮询' },
-    aliases: 'WRR, smooth weighted round-robin, SWRR, weights, IPVS, LVS, 平滑加权轮询, 权重',
+    aliases: 'WRR, smooth weighted round-robin, SWRR, weights, IPVS, LVS, credits, 平滑加权轮询, 加权轮转, 权重',
     scenarios: ['balance-plain-or-weighted', 'balance-weighted', 'balance-credits'],
     listed: true,
   },

@@ -3,7 +3,7 @@ import type { Topic } from '../../core/model/presentation/topic.ts';
 export const topics: readonly Topic[] = [
   {
     name: { en: 'Kafka', zh: 'Kafka' },
-    aliases: 'Apache Kafka, partition, event streaming, commit log, offset, 卡夫卡, 分区, 偏移量, 偏移量',
+    aliases: 'Apache Kafka, partition, event streaming, commit log, offset, message key, 卡夫卡, 分区, 分区键, 偏移量',
     scenarios: ['broker-partitions'],
     protocol: 'kafka',
     listed: true,
@@ -11,7 +11,7 @@ export const topics: readonly Topic[] = [
   {
     name: { en: 'RabbitMQ', zh: 'RabbitMQ' },
     aliases:
-      'AMQP, message queue, MQ, work queue, task queue, message broker, 消息队列, 消息中间件, middleware, message-oriented middleware, indirect communication, 间接通信',
+      'AMQP, consumer acknowledgement, 消息确认, message queue, MQ, work queue, task queue, message broker, 消息队列, 消息中间件, middleware, message-oriented middleware, indirect communication, 间接通信',
     scenarios: ['broker-work-queue', 'broker-same-job'],
     protocol: 'rabbitmq',
     listed: true,

@@ -11,7 +11,7 @@ export const topics: readonly Topic[] = [
   {
     name: { en: 'Consul', zh: 'Consul' },
     aliases:
-      'service discovery, service registry, 服务发现, 服务注册, 注册中心, naming, name service, directory service, 命名, 名字服务, 目录服务',
+      'service discovery, service registry, 服务发现, 服务注册, 注册中心, 服务摘除, naming, name service, directory service, 命名, 名字服务, 目录服务',
     scenarios: ['coordination-service-gone'],
     protocol: 'consul',
     listed: true,

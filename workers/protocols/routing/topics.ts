@@ -3,14 +3,15 @@ import type { Topic } from '../../core/model/presentation/topic.ts';
 export const topics: readonly Topic[] = [
   {
     name: { en: 'Dijkstra', zh: 'Dijkstra' },
-    aliases: 'shortest path, SPF, shortest path first, relaxation, graph algorithm, 最短路径, 迪杰斯特拉, 松弛',
+    aliases:
+      'shortest path, SPF, shortest path first, relaxation, graph algorithm, 最短路径, 迪杰斯特拉, 戴克斯特拉, 狄克斯特拉, 松弛',
     scenarios: ['routing-textbook', 'routing-two-ways', 'routing-grid'],
     listed: true,
   },
   {
     name: { en: 'Link-State (OSPF)', zh: '链路状态（OSPF）' },
     aliases:
-      'OSPF, link state, IS-IS, LSA, flooding, IGP, dynamic routing, routing protocol, 链路状态, 泛洪, 洪泛, 动态路由, 路由协议, intra-AS routing, intradomain routing, interior gateway protocol, 内部网关协议, 开放最短路径优先',
+      'OSPF, link state, IS-IS, LSA, flooding, IGP, dynamic routing, routing protocol, 链路状态, 链路状态数据库, 拓扑图, 泛洪, 洪泛, 动态路由, 路由协议, intra-AS routing, intradomain routing, interior gateway protocol, 内部网关协议, 开放最短路径优先',
     scenarios: ['routing-abilene', 'routing-two-ways'],
     protocol: 'link-state',
     listed: true,

@@ -14,10 +14,20 @@ import { kafka } from './protocol.ts';
 type Latest = {
   readonly node: NodeId;
   readonly partition: string;
+  readonly number: number;
   readonly hash: { readonly key: string; readonly partitions: number; readonly index: number } | null;
 } | null;
 
 const RECORDS_LISTED = 12;
+
+const recordName = (key: string, number?: number): string => (number === undefined ? key : `${key} #${number}`.trim());
+
+/** The latest record, if it is bound for this partition and has not arrived. */
+function expectedIn(name: string, records: readonly QueueItem[], latest: Latest): readonly QueueItem[] {
+  if (latest?.partition !== name) return [];
+  const text = recordName(latest.hash?.key ?? '', latest.number);
+  return records.some((record) => record.text === text) ? [] : [{ id: 'expected', text, look: 'open' }];
+}
 
 /** A record is pale once all its readers have fetched it. */
 function recordsOf(name: string, log: Log, positions: readonly number[]): readonly QueueItem[] {
@@ -26,8 +36,7 @@ function recordsOf(name: string, log: Log, positions: readonly number[]): readon
     (control ? [] : entries).map(({ delta, key, number }): QueueItem => {
       const offset = base + delta;
       const isRead = positions.length > 0 && positions.every((position) => offset < position);
-      const text = [key, number === undefined ? '' : `#${number}`].join(' ').trim();
-      return { id: `${name} ${offset}`, text, note: offset, look: isRead ? 'pale' : 'solid' };
+      return { id: `${name} ${offset}`, text: recordName(key, number), note: offset, look: isRead ? 'pale' : 'solid' };
     }),
   );
 }
@@ -38,11 +47,12 @@ function illustrate(latest: Latest, worldView: WorldView): Queues {
   const hasOneTopic = new Set(logs.map(({ name }) => topicOf(name))).size === 1;
   const rows = logs.map(({ name, log }): QueueRow => {
     const consumers = consumersOf(worldView, name);
-    const items = recordsOf(
+    const records = recordsOf(
       name,
       log,
       consumers.map(({ position }) => position ?? 0),
     );
+    const items = [...records, ...expectedIn(name, records, latest)];
     return {
       title: { key: 'kafka.row.partition', args: { name: hasOneTopic ? name.slice(topicOf(name).length + 1) : name } },
       hue: name,
@@ -82,8 +92,9 @@ export const partitionRows: ChartFold<Latest> = {
   part: 'illustrations',
   on: ['broker.publish'],
   initial: null,
-  step: eachNote('broker.publish', (_before, { node, to, form, key, partitions, index }) => ({
+  step: eachNote('broker.publish', (_before, { node, number, to, form, key, partitions, index }) => ({
     node,
+    number,
     partition: String(to),
     hash: form === 'hashed' ? { key: String(key), partitions: Number(partitions), index: Number(index) } : null,
   })),

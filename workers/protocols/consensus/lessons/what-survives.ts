@@ -92,7 +92,8 @@ export const whatSurvives: CourseLesson = {
       },
     },
     {
-      when: { note: 'raft.commit' },
+      // A fixed time, at which the slider changes the picture.
+      when: { at: { time: SECOND, done: 0, order: 0 } },
       says: {
         en: 'In short: every new leader has all committed entries, and passes them on.',
         zh: '小结：新的领导者一定有全部已提交的条目，并把它们补给其他服务器。',

@@ -82,7 +82,8 @@ export const whoseLock: CourseLesson = {
       },
     },
     {
-      when: { note: 'zookeeper.lock' },
+      // A fixed time, at which the slider changes the picture.
+      when: { at: { time: 19 * SECOND, done: 0, order: 0 } },
       says: {
         en: 'In short: a znode ends with its session, so even a crashed holder passes the lock on.',
         zh: '小结：znode 随会话一起消失，所以持有者即使崩溃，锁也会传给下一个。',

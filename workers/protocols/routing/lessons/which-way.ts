@@ -90,7 +90,8 @@ export const whichWay: CourseLesson = {
       },
     },
     {
-      when: { after: 10 * MILLISECOND, facts: [{ kind: 'underway', message: 'Probe', link: 'D-B' }] },
+      // A fixed time, at which the slider changes the picture.
+      when: { at: { time: 11_430 * MILLISECOND, done: 0, order: 0 } },
       says: {
         en: 'In short: every change is flooded to all maps, and each router computes its own routes.',
         zh: '小结：每个变化都泛洪到所有拓扑图，各路由器再自己计算路由。',
