@@ -121,7 +121,7 @@ function RunView({ session, stageHeight }: Props): ReactNode {
     </figure>
   );
   return (
-    <InTurn session={session} isMain={isMain} isCramped={isCramped}>
+    <InTurn session={session} isMain={isMain} isCramped={isCramped} isSecond={kind.isTall === true && !showsBothRuns}>
       {figure}
     </InTurn>
   );
@@ -131,11 +131,13 @@ type TurnProps = {
   readonly session: Session;
   readonly isMain: boolean;
   readonly isCramped: boolean;
+  /** Outside Present, the network stays at the key steps too. */
+  readonly isSecond: boolean;
   readonly children: ReactNode;
 };
 
 /** Without room for both, the view takes the network's place at the key steps, and a button switches between them. */
-function InTurn({ session, isMain, isCramped, children }: TurnProps): ReactNode {
+function InTurn({ session, isMain, isCramped, isSecond, children }: TurnProps): ReactNode {
   const text = useText();
   const isPresented = use(PresentedContext);
   const { store } = useRuns(session)[0]!.session;
@@ -143,7 +145,7 @@ function InTurn({ session, isMain, isCramped, children }: TurnProps): ReactNode 
   const isAtStep = useStore(store, (now) =>
     isPresented
       ? now.lessonView !== undefined || (now.showsKeyStep === true && now.keyStep === now.keySteps?.steps.length)
-      : now.showsKeyStep === true || now.isPassing === true,
+      : !isSecond && (now.showsKeyStep === true || now.isPassing === true),
   );
   const chosen = useStore(store, (now) => now.showsView);
   const prefersNetwork = useStore(session.store, needsNetwork);

@@ -4,7 +4,7 @@ export const stageViews: FamilyViews = {
   defaults: { paxos: { kind: 'sequence' }, 'multi-paxos': { kind: 'logs' }, viewstamped: { kind: 'logs' } },
   named: {
     'paxos-round': { kind: 'sequence', mark: 'tea' },
-    'paxos-majority': { kind: 'majorities' },
+    'paxos-majority': { kind: 'majorities', alone: true },
     'paxos-memory': { kind: 'sequence', mark: 'tea' },
     'paxos-learner': { kind: 'sequence', mark: 'tea' },
     'paxos-gap': { kind: 'logs', mark: 1 },

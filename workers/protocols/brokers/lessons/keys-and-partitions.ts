@@ -53,8 +53,8 @@ export const keysAndPartitions: CourseLesson = {
     {
       when: { note: 'broker.work', slots: { key: 'ada' } },
       says: {
-        en: '{node} reads ada #{number} after ada #1, since both stand in one partition with one reader.',
-        zh: '{node} 先读 ada #1，再读 ada #{number}：它们在同一个分区，又只由它一个读取。',
+        en: '{node} reads ada #{number} after her earlier orders: they share one partition and one reader.',
+        zh: '{node} 读完 ada 之前的订单才读 ada #{number}：同一个分区只由它读取，顺序不会乱。',
       },
     },
     {

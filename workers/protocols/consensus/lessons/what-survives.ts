@@ -95,7 +95,7 @@ export const whatSurvives: CourseLesson = {
       // A fixed time, at which the slider changes the picture.
       when: { at: { time: SECOND, done: 0, order: 0 } },
       says: {
-        en: 'In short: every new leader has all committed entries, and passes them on.',
+        en: 'In short: a new leader has every committed entry, and shares it.',
         zh: '小结：新的领导者一定有全部已提交的条目，并把它们补给其他服务器。',
       },
     },
