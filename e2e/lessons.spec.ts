@@ -21,7 +21,7 @@ test(
   async ({ page }) => {
     await visit(page, '#/routing-two-ways?story=which-way');
     const lesson = page.getByRole('region', { name: 'Link-State: which way leads to B?' });
-    await expect(lesson).toContainText('A sends a message to B');
+    await expect(lesson).toContainText('every router has its own map');
     await press(lesson, 'Go to step 4 of the lesson');
     await expect(lesson).toContainText('Cut one link');
     await settle(page);

@@ -39,9 +39,9 @@ test('a settled node whose distance widens it keeps the colour of the others', a
   await expect(page.locator('.face.settled .box')).toHaveCSS('fill', fill);
 });
 
-test('a lesson marks its own entry', async ({ page }) => {
+test('a lesson has its own view', async ({ page }) => {
   await visit(page, '#/raft-leader-crash?lesson=what-survives');
-  await expect(page.locator('.viewmark + text')).toHaveText('2');
+  await expect(page.getByRole('figure', { name: 'Two majorities' })).toContainText('Entry 2: at 1 of 5');
 });
 
 test('each run of a pair has its keys, with nothing selected', async ({ page }) => {
