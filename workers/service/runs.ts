@@ -16,6 +16,8 @@ export class Runs {
   readonly #runs = new Map<RunId, Run>();
   /** The branches that have a background job computing their events. */
   readonly #ahead = new Set<Branch>();
+  /** The branches that are computed ahead only once the page shows them. */
+  readonly #unshown = new WeakSet<Branch>();
   #opened = 0;
 
   constructor(jobs: Jobs, keyframeBudget: number) {
@@ -79,6 +81,15 @@ export class Runs {
     this.#ahead.add(branch);
     const over = (): boolean => this.#ahead.delete(branch);
     void this.#jobs.run(Urgency.background, run.ahead(branch)).done.then(over, over);
+  }
+
+  /** Like `computeAhead`, but not before `show`: until then, the background would only hold the picture up. */
+  computeWhenShown(run: Run, id: BranchId): void {
+    this.#unshown.add(run.branch(id)!);
+  }
+
+  show(run: Run, branch: Branch): void {
+    if (this.#unshown.delete(branch)) this.computeAhead(run, branch.info.branch);
   }
 
   isAhead(branch: Branch): boolean {

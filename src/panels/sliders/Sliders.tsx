@@ -47,7 +47,7 @@ function useSteadyPicture({ store }: Session) {
       store.subscribe(({ isSliding }, before) => {
         const picture = row.current?.previousElementSibling;
         if (isSliding === before.isSliding || !(picture instanceof HTMLElement)) return;
-        picture.style.flex = isSliding ? `0 0 ${picture.offsetHeight}px` : '';
+        picture.style.flex = isSliding ? `0 0 ${getComputedStyle(picture).height}` : '';
       }),
     [store],
   );

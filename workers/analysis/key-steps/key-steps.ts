@@ -149,13 +149,21 @@ function findAnswerLimit({ suggestion, opening }: Scenario, actedAt: Nanoseconds
 }
 
 /** `missing` is a named step that does not occur. The steps are then what happens next. */
-export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { readonly missing?: NamedStep }> {
+type FoundSteps = KeySteps & { readonly missing?: NamedStep };
+
+export function findKeySteps(request: StepsRequest): Pausable<FoundSteps> {
+  const { moved, original } = request;
+  if (!moved) return seekSteps(request);
+  // The sliders may have arrived at values for which the author has written.
+  const asMoved = { ...request, tapes: moved, moved: undefined, unedited: undefined };
+  const isWritten = [{}, original.suggestion ?? {}].some((each) => areSuggested(asMoved, each));
+  return seekSteps(isWritten ? asMoved : request);
+}
+
+function* seekSteps(request: StepsRequest): Pausable<FoundSteps> {
   const { moved, original, wording, unedited, added = [], hasNewSettings } = request;
   const tapes = moved ?? request.tapes;
   const { suggestion = {} } = original;
-  const asMoved = moved && { ...request, tapes: moved, moved: undefined, unedited: undefined };
-  // The sliders may have arrived at values for which the author has written.
-  if (asMoved && [{}, suggestion].some((each) => areSuggested(asMoved, each))) return yield* findKeySteps(asMoved);
   const isSuggested = areSuggested(request, suggestion);
   const actions = request.isCompared && !isSuggested ? findActionsBetween(request) : findActions(request, isSuggested);
   const actedAt = actions?.find((action) => action !== null)?.at.time;

@@ -56,6 +56,7 @@ async function timeLesson(lesson: CourseLesson): Promise<number[]> {
       const place = plan.ok ? plan.value.at(-1)! : undefined;
       const event = place && !place.problem ? place.event : await simulator.locate(run, branch, last.at.time);
       const first = Math.max(0, event - (event % CHUNK));
+      await simulator.index(run, branch);
       await simulator.chunk({ run, branch, first, length: CHUNK, watch: null }, 'current');
       const { user, system } = process.cpuUsage(began);
       times.push((user + system) / 1000);

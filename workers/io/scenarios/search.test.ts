@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { course } from '../../protocols/course.ts';
 import { catalog } from '../../protocols/registry.ts';
-import { searchOf } from './search.ts';
+import { lessonsAmong, searchOf } from './search.ts';
 
 const families = await catalog.families();
 const search = searchOf(families);
@@ -86,4 +87,22 @@ test('every scenario that a topic names is one of its family', () => {
     topics.flatMap((topic) => topic.scenarios.filter((id) => !scenarios.some((scenario) => scenario.id === id))),
   );
   expect(unknown).toEqual([]);
+});
+
+test.each(course)('the lesson $id is found by its subject in both languages', (lesson) => {
+  const subjects = [lesson.title.en, lesson.title.zh].map((title) => title.split(/[:：]/)[0]!);
+  expect(subjects.filter((subject) => !lessonsAmong(search(subject), course).includes(lesson))).toEqual([]);
+});
+
+test.each([
+  ['点对点', 'message-patterns'],
+  ['发布/订阅', 'message-patterns'],
+  ['广播', 'message-patterns'],
+  ['消息编码', 'message-record'],
+  ['时延', 'message-store-and-forward'],
+  ['吞吐量', 'message-throughput'],
+  ['可靠性', 'message-throughput'],
+  ['公式', 'message-store-and-forward'],
+])('"%s" finds the lesson on %s', (query, id) => {
+  expect(lessonsAmong(search(query), course).map(({ scenario }) => scenario)).toContain(id);
 });

@@ -27,6 +27,11 @@ export const topics: readonly Topic[] = [
     scenarios: ['raft-membership', 'raft-joint', 'raft-bug-2015'],
   },
   {
+    name: { en: 'Raft’s log', zh: 'Raft 日志' },
+    aliases: 'Raft log',
+    scenarios: ['raft-leader-crash', 'raft-figure-7', 'raft-figure-8'],
+  },
+  {
     name: { en: 'Snapshot', zh: '快照' },
     aliases: 'log compaction, InstallSnapshot, 日志压缩',
     scenarios: ['raft-snapshot'],

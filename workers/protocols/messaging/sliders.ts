@@ -1,5 +1,6 @@
 import type { FamilySliders, Slider } from '../../core/model/presentation/slider.ts';
 import { MICROSECOND, MILLISECOND } from '../../core/model/time.ts';
+import { slider } from '../shared/scenarios/slider.ts';
 
 const perSecond = { en: '/s', zh: '条/秒' };
 
@@ -46,5 +47,57 @@ export const sliders: FamilySliders = {
   'message-layers': [
     { setting: 'lose', label: { en: 'Lost segment', zh: '丢失的报文段' }, from: 1, to: 6, step: 1, hue: 3 },
     { ...distance, from: 10 * MILLISECOND },
+  ],
+  'message-receipt': [slider('timeout', 'Repeated after', '重发超时', 20 * MILLISECOND, 600 * MILLISECOND)],
+  'message-socket': [
+    slider('lose', 'Lost segment', '丢失第几个报文段', 1, 104, 1),
+    { ...slider('initialWindow', 'Initial window', '初始窗口', 1, 40), unit: { en: 'segments', zh: '个报文段' } },
+  ],
+  'message-storm': [slider('hops', 'Hop limit', '跳数上限', 2, 255)],
+  'message-delivery': [
+    slider('timeout', 'Repeated after', '重发超时', 20 * MILLISECOND, 400 * MILLISECOND),
+    slider('rate', 'Payments', '付款速率', 5, 100),
+  ],
+  'message-hello': [
+    slider('writeInterval', 'Time between writes', '写入间隔', 2 * MILLISECOND, 200 * MILLISECOND),
+    slider('latency', 'One-way delay', '单向时延', 2 * MILLISECOND, 100 * MILLISECOND),
+  ],
+  'message-slow-start': [
+    { ...slider('initialWindow', 'Initial window', '初始窗口', 1, 100), unit: { en: 'segments', zh: '个报文段' } },
+    slider('bytes', 'File size', '文件大小', 10_000, 1_000_000),
+  ],
+  'message-window': [
+    slider('receiveBuffer', 'Receive buffer', '接收缓冲区', 8000, 500_000),
+    slider('bandwidth', 'Bandwidth', '带宽', 2_000_000, 100_000_000),
+  ],
+  'message-phases': [slider('recursion', 'DNS lookup', 'DNS 查询耗时', 5 * MILLISECOND, 300 * MILLISECOND)],
+  'message-page-load': [slider('connections', 'Connections', '连接数', 1, 6, 1)],
+  'message-pipelining': [
+    {
+      ...slider('making', 'Time for the first file', '第一个文件的耗时', 0, 400 * MILLISECOND, 50 * MILLISECOND),
+      item: 1,
+    },
+  ],
+  'message-chunks': [
+    slider('pieceInterval', 'Time for each chunk', '每块的生成时间', 5 * MILLISECOND, 100 * MILLISECOND),
+  ],
+  'message-flow-control': [
+    slider('connectionWindow', 'Connection’s window', '连接窗口', 65_535, 1_000_000),
+    slider('streamWindow', 'Stream’s window', '流窗口', 10_000, 200_000),
+  ],
+  'message-go-away': [slider('goAwayNotice', 'Notice', '提前通知的时间', 0, 100 * MILLISECOND, 10 * MILLISECOND)],
+  'message-deadline': [
+    slider('deadline', 'Deadline', '截止时间', 20 * MILLISECOND, 300 * MILLISECOND, 20 * MILLISECOND),
+  ],
+  'message-cancellation': [
+    slider('cancelAfter', 'Cancelled after', '多久后取消', 20 * MILLISECOND, 200 * MILLISECOND, 20 * MILLISECOND),
+  ],
+  'message-stream': [
+    slider('window', 'Window', '窗口', 2000, 65_535),
+    slider('handling', 'Time to read one', '读一条的耗时', 2 * MILLISECOND, 60 * MILLISECOND),
+  ],
+  'message-raft-over-tcp': [
+    slider('loss', 'Loss', '丢包率', 0, 0.1, 0.01),
+    slider('latency', 'One-way delay', '单向时延', 2 * MILLISECOND, 60 * MILLISECOND),
   ],
 };

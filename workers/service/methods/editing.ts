@@ -1,5 +1,6 @@
 /** The methods that the scenario editors call, and those that make a branch from an edit. */
 import type { BranchEdit, RunBranch, Simulator } from '../contract.ts';
+import { isBySlider } from '../../core/contract/source-edits.ts';
 import { InputError, unlessInvalid } from '../../io/text/input-error.ts';
 import { checkIntervention, namesOf } from '../../io/scenarios/scenario.ts';
 import { checkMemory } from '../../io/scenarios/size.ts';
@@ -159,7 +160,8 @@ export function editingMethods(service: Service) {
         const track = tasks.stoppable('run');
         return jobs.finish(Urgency.picture, found.run.fork(found.branch, resolved, track));
       });
-      if (made.ok) runs.computeAhead(found.run, made.value.branch);
+      if (made.ok && isBySlider(edit)) runs.computeWhenShown(found.run, made.value.branch);
+      else if (made.ok) runs.computeAhead(found.run, made.value.branch);
       return made;
     },
   } satisfies Partial<Simulator>;

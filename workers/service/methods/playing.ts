@@ -50,8 +50,10 @@ export function playingMethods(service: Service) {
     },
 
     async index(run, branch) {
-      const found = runs.find(run, branch).branch;
-      return found.tape.index(branch, runs.isAhead(found));
+      const found = runs.find(run, branch);
+      // The page asks as soon as it turns to a branch.
+      runs.show(found.run, found.branch);
+      return found.branch.tape.index(branch, runs.isAhead(found.branch));
     },
 
     async inspect(run, branch, event, node, process) {
