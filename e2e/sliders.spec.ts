@@ -1,6 +1,6 @@
 // Sliders under the picture: dragged with a real mouse, moved by keys, and pinned in a system.
 import type { Locator, Page } from 'playwright/test';
-import { button, network, now, openScenario, reload, settle, undoButton, WORK } from './support/person.ts';
+import { answerCard, button, network, now, openScenario, reload, settle, undoButton, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const slider = (page: Page, name: string): Locator => page.getByRole('slider', { name, exact: true });
@@ -23,6 +23,7 @@ test('the picture follows a held slider at the same moment, and one Undo takes t
   await page.mouse.up();
   await settle(page);
   await expect(rate).toHaveAttribute('aria-valuetext', '400/s');
+  await expect(answerCard(page)).toContainText(/Requests 100\/s\s→\s400\/s/);
   await page.keyboard.press('Control+z');
   await expect(rate).toHaveAttribute('aria-valuetext', '100/s');
   await settle(page);

@@ -1,7 +1,13 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { keptBy, listDropped, type BranchAnswer, type BranchId } from '../../../workers/service/contract.ts';
+import {
+  isBySlider,
+  keptBy,
+  listDropped,
+  type BranchAnswer,
+  type BranchId,
+} from '../../../workers/service/contract.ts';
 import { memberChangesIn } from '../../../workers/core/model/members.ts';
 import { changesRun } from '../../../workers/core/model/presentation/suggestion.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
@@ -15,6 +21,7 @@ import { longNames } from '../../run/state/session-names.ts';
 import { asChosen, listLastAction } from '../../run/state/last-action.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useRunName } from '../settings/RunLabel.tsx';
+import { describeDrag } from '../sliders/change-label.ts';
 import { editLabel } from './edit-label.ts';
 import { useScenarioBefore } from '../../run/session/compare-context.ts';
 import { untouchedBranch } from './perform-suggestion.ts';
@@ -53,7 +60,9 @@ export function describeChange(
   const { edit, parent = null } = findBranch(branches, branch) ?? {};
   if (!edit || (edit.kind === 'draw' && memberChangesIn(edit.do).length === 0)) {
     const earlier = parent === null ? before : factsOfBranch(branches, answer?.without ?? parent)?.scenario;
-    return editLabel(earlier ?? scenario, scenario);
+    return (
+      (isBySlider(edit) && describeDrag(earlier ?? scenario, scenario)) || editLabel(earlier ?? scenario, scenario)
+    );
   }
   if (edit.kind !== 'remove') {
     const actions = edit.kind === 'add' ? listLastAction({ branches, branch }).map(asChosen) : [edit.do];
