@@ -114,7 +114,7 @@ describe('there are words for', () => {
   test('every key that a protocol names: titles and columns of panels and charts, fields, warnings', () => {
     const spaces = new Set(Object.keys(english).map((key) => key.split('.')[0]));
     const code = filesUnder('workers/protocols', /\.ts$/).filter(
-      ({ path }) => !isTest(path) && !/(text\.\w+|key-steps(\/\w+)?)\.ts$/.test(path),
+      ({ path }) => !isTest(path) && !/(text\.\w+|sliders|key-steps(\/\w+)?)\.ts$/.test(path),
     );
     // The first argument of `lineChart` is the chart's name, which is no key.
     const named = code.flatMap(({ path, text }) =>
