@@ -5,7 +5,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { NothingYet } from '../shared/NothingYet.tsx';
 import type { StageViewProps } from '../shared/stage-view.ts';
 import { linkBetween, NodeShape, useNow, Wire, type Now } from './network.tsx';
-import { Label, Sheet, sizeFor, useDiagrams, type Size } from './Sheet.tsx';
+import { isLow, Label, Sheet, sizeFor, useDiagrams, type Size } from './Sheet.tsx';
 
 const hues = ['k-blue', 'k-orange', 'k-teal'];
 const hueOf = (field: number | null): string => (field === null ? 'k-slate' : hues[field % hues.length]!);
@@ -23,15 +23,17 @@ export function Bytes(props: StageViewProps): ReactNode {
   const [diagram] = useDiagrams(props, 'bytes');
   const now = useNow(session);
   if (!diagram || !now) return <NothingYet session={session} view={view} />;
-  const size = sizeFor(props);
+  const hasRecords = !isLow(props);
+  const size = sizeFor(props, hasRecords ? undefined : 260);
   const width = size.isNarrow ? 180 : 280;
   const formats = diagram.formats.filter(({ use }) => view.id !== 'sent' || use !== 'never');
-  const top = NAME + FIELD * diagram.fields.length + 46;
+  const top = hasRecords ? NAME + FIELD * diagram.fields.length + 46 : 0;
   const isShort = formats.every(({ length }) => length <= 30);
   const height = (size.height - top - 4) / Math.max(isShort ? 3 : 1, formats.length);
   const [sender, receiver] = diagram.nodes;
   return (
     <Sheet size={size}>
+{hasRecords ? (<>
       <Link diagram={diagram} now={now} size={size} margin={width + 30} />
       <Record diagram={diagram} now={now} owner={sender} x={20} width={width} isKnown />
       <Record
@@ -42,6 +44,7 @@ export function Bytes(props: StageViewProps): ReactNode {
         width={width}
         isKnown={diagram.state === 'arrived'}
       />
+</>) : null}
       {formats.map((format, at) => (
         <g key={format.name} transform={`translate(0 ${top + at * height})`}>
           <Row format={format} size={size} height={height} isFramed={format.use === 'now' && formats.length > 1} />
@@ -132,7 +135,7 @@ function Link({ diagram, now, size, margin }: Props & { readonly margin: number 
 type RowProps = { readonly format: Format; readonly size: Size; readonly height: number; readonly isFramed: boolean };
 
 /** As many bytes as fit into the row's lines. */
-function Row({ format: { name, length, bytes, schema }, size, height, isFramed }: RowProps): ReactNode {
+function Row({ format: { name, length, bytes, schema, onLink }, size, height, isFramed }: RowProps): ReactNode {
   const text = useText();
   const left = size.isNarrow ? 134 : 186;
   const room = size.width - left - (size.isNarrow ? 16 : 140);
@@ -182,6 +185,7 @@ function Row({ format: { name, length, bytes, schema }, size, height, isFramed }
         room={112}
         text={count}
       />
+      {lines > 2 && !size.isNarrow ? <Label className="quiet start" x={20} y={height / 2 + 32} size={20} room={left - 28} text={text('diagrams.on-link', { count: onLink })} /> : null}
       {schema && size.width - end > 480 ? (
         <Label
           className="quiet start"

@@ -11,7 +11,7 @@ import type { StageViewProps } from '../shared/stage-view.ts';
 import { axisEnd } from './delay-terms.ts';
 import { layOut, type Box, type Layout } from './delivery-layout.ts';
 import { nameOf, NodeShape, Packets, useNow, Wire, type Now, type Point } from './network.tsx';
-import { Label, Sheet, sizeFor, useDiagrams, useWords } from './Sheet.tsx';
+import { isLow, Label, Sheet, sizeFor, useDiagrams, useWords } from './Sheet.tsx';
 
 /** The heights of the title, and of the line below the network. */
 const [TITLE, FOOT] = [62, 40];
@@ -28,7 +28,7 @@ export function Delivery(props: StageViewProps): ReactNode {
   const all = useDiagrams(props, 'delivery');
   const now = useNow(session);
   if (all.length === 0 || !now) return <NothingYet session={session} view={view} />;
-  const size = sizeFor(props);
+  const size = sizeFor(props, isLow(props) ? 320 : undefined);
   const isMarked = ({ nodes }: DeliveryDiagram) => nodes[0]!.node === view.mark;
   const diagrams = size.isNarrow && all.some(isMarked) ? all.filter(isMarked) : all;
   const width = size.width / diagrams.length;
@@ -126,8 +126,8 @@ function Member({ member: { node, role, has, says, queue }, now, layout, width }
   const [text, words] = [useText(), useWords(now.session)];
   const box = layout.boxOf(node);
   const [below, after] = [box.y + box.height / 2 + 18, box.x + box.width / 2 + 8];
-  const isBeside =
-    layout.isAcross === (role === undefined) && textWidth(says ? words(says) : '', 20, true) < width - after;
+  const fits = textWidth(says ? words(says) : '', 20, true) < width - after;
+  const isBeside = layout.isAcross ? role === undefined && layout.isCrowded : role !== undefined && fits;
   // Below a sender, the words make way for its link.
   const isAside = !isBeside && !layout.isAcross && role !== undefined;
   const x = isBeside ? after : box.x + (isAside ? 22 : 0);

@@ -38,9 +38,13 @@ export type Size = { readonly width: number; readonly height: number; readonly i
 /** On a phone, the height that is left to the button in the top corner. */
 const CORNER = 36;
 
-export function sizeFor({ width, height }: Pick<StageViewProps, 'width' | 'height'>): Size {
+/** Whether the room is as low as that of one of two runs. */
+export const isLow = ({ width, height }: StageViewProps): boolean => height < 320 && width > 2.5 * height;
+
+/** @param least the height that the diagram needs */
+export function sizeFor({ width, height }: StageViewProps, least = 440): Size {
   const isNarrow = width < 1.3 * height;
-  const scale = isNarrow ? Math.min(width / 560, height / (480 + CORNER)) : Math.min(width / 1000, height / 440);
+  const scale = isNarrow ? Math.min(width / 560, height / (480 + CORNER)) : Math.min(width / 1000, height / least);
   return {
     width: Math.min(1400, width / scale),
     height: isNarrow ? Math.min(640, height / scale - CORNER) : Math.min(560, height / scale),

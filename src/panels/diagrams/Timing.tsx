@@ -78,7 +78,7 @@ function Drawing({ diagram, now, size }: Props): ReactNode {
       {delays || playhead > size.width - 20 ? null : (
         <Label
           className="term end"
-          x={Math.min(size.width - 4, playhead + 50)}
+          x={Math.min(size.width - 50, playhead + 50)}
           y={size.height - 26}
           size={24}
           text={formatMoment(now.time)}

@@ -20,6 +20,8 @@ export function layersOf(nodes: readonly NodeId[], links: readonly LinkSpec[]): 
 export type Layout = {
   /** From left to right, which leaves room for queues; otherwise from the top down. */
   readonly isAcross: boolean;
+  /** The nodes of a layer leave no room for words between them. */
+  readonly isCrowded: boolean;
   readonly queueWidth: number;
   readonly boxOf: (node: NodeId) => Box;
   /** Where the queue before a node begins, and where the queues behind it end. */
@@ -63,7 +65,7 @@ export function layOut(
     );
     const size = { width, height: width === side ? side : Math.min(side, 54) };
     if (!isAcross) return { x: room.x + room.width / 2 + offset, y: room.y + 30 + part * (room.height - 112), ...size };
-    const length = room.width - widest - 30 - queueWidth;
+    const length = room.width - widest - 50 - queueWidth;
     const x = room.x + 20 + widest / 2 + part * length + (part === 1 ? queueWidth : 0);
     return { x, y: room.y + room.height / 2 + offset, ...size };
   };
@@ -83,5 +85,5 @@ export function layOut(
     const start = isQueued ? { x: exitOf(from), y: b.y } : { x: a.x + a.width / 2, y: a.y };
     return { from, start, end: { x: hasQueue(to) ? entryOf(to) : b.x - b.width / 2, y: b.y } };
   };
-  return { isAcross, queueWidth, boxOf, entryOf, exitOf, courseOf };
+  return { isAcross, isCrowded: pitch < 100, queueWidth, boxOf, entryOf, exitOf, courseOf };
 }

@@ -16,6 +16,7 @@ export const texts = {
   'diagrams.waits': 'waits {time}',
   'diagrams.only-bytes': 'the link carries only bytes',
   'diagrams.schema': 'both sides know: {schema}',
+  'diagrams.on-link': '{count} with headers',
   'diagrams.encode': 'encode',
   'diagrams.decode': 'decode',
   'diagrams.bytes_one': '{count} byte',

@@ -16,6 +16,7 @@ export const texts = {
   'diagrams.waits': '等待 {time}',
   'diagrams.only-bytes': '链路上只有字节',
   'diagrams.schema': '双方约定：{schema}',
+  'diagrams.on-link': '含首部 {count} 字节',
   'diagrams.encode': '编码',
   'diagrams.decode': '解码',
   'diagrams.bytes_other': '{count} 字节',

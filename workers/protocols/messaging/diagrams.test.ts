@@ -63,6 +63,13 @@ describe('timing', () => {
     expect(diagrams[0]!.crossings.some(({ isLost }) => isLost)).toBe(true);
   });
 
+  test('5,000 packets overflow no queue, and a message that takes seconds is no outage', () => {
+    const set = { bytes: 1_250_000, packetBytes: [250], bandwidth: 2_000_000, latency: 0 };
+    const { kernel } = read('timing', 'message-store-and-forward', 6 * SECOND, set).done;
+    expect(kernel.folds.metricValues(kernel.world)['lastDelayMs']).toBe(5002);
+    expect([kernel.world.drops, kernel.folds.report(kernel.world)!.outages]).toEqual([{}, []]);
+  });
+
   test('a message behind another one queues for the rest of that one’s transmission', () => {
     const set = { manner: 'asynchronous', bytes: 10_000, rate: 200 };
     const [diagram] = read('timing', 'message-end-to-end', 9 * MILLISECOND, set).diagrams;

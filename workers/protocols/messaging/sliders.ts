@@ -28,7 +28,7 @@ const timeOf = (node: string, item: number): Slider => ({
 });
 
 export const sliders: FamilySliders = {
-  'message-store-and-forward': [{ ...size, from: 10_000 }, bandwidth, distance],
+  'message-store-and-forward': [{ ...size, from: 10_000, to: 50_000 }, bandwidth, distance],
   'message-end-to-end': [size, bandwidth, distance],
   'message-record': [
     { setting: 'sensorId', label: { en: 'id', zh: 'id' }, from: 1, to: 1_000_000 },

@@ -114,6 +114,8 @@ export type BytesDiagram = {
     /** The fields' numbers, which stand for their names, if the format needs a schema. */
     readonly schema?: string;
     readonly length: number;
+    /** With the headers of the layers below. */
+    readonly onLink: number;
     readonly bytes: readonly EncodedByte[];
   }[];
 };

@@ -1,4 +1,6 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
+import { metricResult } from '../../shared/results.ts';
+import { storeAndForwardHeadline } from './headline.ts';
 import { storeAndForward } from './protocol.ts';
 import { storeAndForwardSettings } from './settings.ts';
 import { storeAndForwardMetrics, storeAndForwardSteps, storeAndForwardTiming } from './timing.ts';
@@ -13,6 +15,8 @@ export const storeAndForwardDefinition = defineEntry({
   },
   settings: storeAndForwardSettings,
   metrics: storeAndForwardMetrics,
+  headline: storeAndForwardHeadline,
+  result: metricResult('lastDelayMs'),
   keyMetric: 'lastDelayMs',
   charts: [storeAndForwardTiming],
   steps: storeAndForwardSteps,

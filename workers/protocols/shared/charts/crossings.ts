@@ -65,7 +65,7 @@ export function transmissionTime(bytes: number, bandwidth = 0): Nanoseconds {
 }
 
 /** The time that a message takes in one piece to each node of a path, if the links are idle. */
-export function idleDelays(worldView: WorldView, path: readonly NodeId[], bytes: number): Nanoseconds[] {
+export function idleDelays(worldView: Pick<WorldView, 'links'>, path: readonly NodeId[], bytes: number): Nanoseconds[] {
   let sum = 0;
   return path.map((node, at) => {
     const way = at === 0 ? null : directionBetween(worldView, path[at - 1]!, node);

@@ -6,6 +6,7 @@ import { PACKET_EVENTS } from '../../../shared/charts/crossings.ts';
 import { isEventOf } from '../../../shared/folds/access.ts';
 import { encodeRecord, encodings, recordOf, type Encoding, type SensorRecord } from '../encoding.ts';
 import { patterns } from '../protocol.ts';
+import { HEADERS, SMALLEST } from '../size.ts';
 import type { Config } from '../state.ts';
 import { endedBy } from '../tally.ts';
 import { commonConfig } from './sums.ts';
@@ -79,6 +80,7 @@ export const patternsEncodings: ChartFold<Value> = {
         ...(encoding === 'protobuf' && { schema }),
         use,
         length: bytes.length,
+ onLink: Math.max(SMALLEST, HEADERS + bytes.length),
         bytes: describeBytes(encoding, record, bytes),
       } as const;
     });
