@@ -108,7 +108,14 @@ function useLessonView({ store }: Session, loaded: LoadedLesson | null, step: nu
 }
 
 function Sentence({ departure, ...step }: StepProps & { readonly departure: Departure }): ReactNode {
-  if (departure === 'changed') return <Measured session={step.session} />;
+  const { session, loaded, progress } = step;
+  const hasActed = useStore(
+    session.store,
+    ({ branches, branch }) => findBranch(branches, branch)?.edit?.kind === 'add',
+  );
+  // A question that is left to the sliders stays while they move, since the picture answers it.
+  const isOpenQuestion = /[?？]$/.test(textInLanguage('en', loaded.lesson.steps[progress.step]!.says));
+  if (departure === 'changed' && (hasActed || !isOpenQuestion)) return <Measured session={step.session} />;
   return departure === 'played' ? <EventSentence session={step.session} /> : <StepSentence {...step} />;
 }
 

@@ -33,18 +33,20 @@ export function Bytes(props: StageViewProps): ReactNode {
   const [sender, receiver] = diagram.nodes;
   return (
     <Sheet size={size}>
-{hasRecords ? (<>
-      <Link diagram={diagram} now={now} size={size} margin={width + 30} />
-      <Record diagram={diagram} now={now} owner={sender} x={20} width={width} isKnown />
-      <Record
-        diagram={diagram}
-        now={now}
-        owner={receiver}
-        x={size.width - width - 20}
-        width={width}
-        isKnown={diagram.state === 'arrived'}
-      />
-</>) : null}
+      {hasRecords ? (
+        <>
+          <Link diagram={diagram} now={now} size={size} margin={width + 30} />
+          <Record diagram={diagram} now={now} owner={sender} x={20} width={width} isKnown />
+          <Record
+            diagram={diagram}
+            now={now}
+            owner={receiver}
+            x={size.width - width - 20}
+            width={width}
+            isKnown={diagram.state === 'arrived'}
+          />
+        </>
+      ) : null}
       {formats.map((format, at) => (
         <g key={format.name} transform={`translate(0 ${top + at * height})`}>
           <Row format={format} size={size} height={height} isFramed={format.use === 'now' && formats.length > 1} />
@@ -185,7 +187,16 @@ function Row({ format: { name, length, bytes, schema, onLink }, size, height, is
         room={112}
         text={count}
       />
-      {lines > 2 && !size.isNarrow ? <Label className="quiet start" x={20} y={height / 2 + 32} size={20} room={left - 28} text={text('diagrams.on-link', { count: onLink })} /> : null}
+      {lines > 2 && !size.isNarrow ? (
+        <Label
+          className="quiet start"
+          x={20}
+          y={height / 2 + 32}
+          size={20}
+          room={left - 28}
+          text={text('diagrams.on-link', { count: onLink })}
+        />
+      ) : null}
       {schema && size.width - end > 480 ? (
         <Label
           className="quiet start"

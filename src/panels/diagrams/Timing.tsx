@@ -28,6 +28,15 @@ export function Timing(props: StageViewProps): ReactNode {
 
 type Props = { readonly diagram: TimingDiagram; readonly now: Now; readonly size: Size };
 
+/** The width of the nodes, and the edges of the plot. */
+function marginsOf({ nodes, delays }: TimingDiagram, size: Size, bars: number) {
+  const box = size.isNarrow ? 76 : 176;
+  const [left, right] = [box + 44, size.width - (delays ? 100 : 30)];
+  const top = !delays ? 90 : size.isNarrow ? 170 : nodes.length === 2 ? 160 : 116;
+  const bottom = size.height - (delays ? 50 + BAR * bars : 90);
+  return { box, left, right, top, bottom };
+}
+
 function Drawing({ diagram, now, size }: Props): ReactNode {
   const clip = useId();
   const { nodes, from, delays } = diagram;
@@ -39,10 +48,7 @@ function Drawing({ diagram, now, size }: Props): ReactNode {
   );
   const needed = Math.max(last.span, ...crossings.map(({ ends }) => (delays ? ends : Math.min(ends, now.time)) - from));
   const span = delays ? axisEnd(needed) : needed;
-  const box = size.isNarrow ? 76 : 176;
-  const [left, right] = [box + 44, size.width - (delays ? 100 : 30)];
-  const top = !delays ? 90 : size.isNarrow ? 170 : nodes.length === 2 ? 160 : 116;
-  const bottom = size.height - (delays ? 50 + BAR * (earlier ? 2 : 1) : 90);
+  const { box, left, right, top, bottom } = marginsOf(diagram, size, earlier ? 2 : 1);
   const pitch = (bottom - top) / (nodes.length - 1);
   const scales: Scales = {
     x: (time) => left + ((time - from) / Math.max(1, span)) * (right - left),

@@ -40,6 +40,7 @@ function Action({ now: { session }, action, name, className, children }: ActionP
   return (
     <g
       className={className}
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no button element
       role="button"
       tabIndex={0}
       onClick={act}

@@ -74,11 +74,10 @@ describe.each(course.map((lesson) => [lesson.id, lesson] as const))('%s', (_id, 
     const choices = steps.flatMap(({ question }) => question?.choices ?? []);
     expect(choices.length).toBeGreaterThan(1);
     expect(choices.filter(({ correct, facts }) => correct ?? !facts)).toEqual([]);
-    if (!steps.some(({ task }) => task)) return expect(slidersOf(scenarioOf(lesson))).not.toEqual([]);
-    expect(steps.at(-1)!.says).toEqual({
-      en: expect.stringContaining('In short:'),
-      zh: expect.stringContaining('小结：'),
-    });
+    const [en, zh] = (['en', 'zh'] as const).map((language) => textInLanguage(language, steps.at(-1)!.says));
+    const sumsUp = en!.includes('In short:') && zh!.includes('小结：');
+    const invites = en!.endsWith('?') && zh!.endsWith('？') && slidersOf(scenarioOf(lesson)).length > 0;
+    expect(steps.some(({ task }) => task) ? sumsUp : invites).toBe(true);
   });
 
   test('has each moment, one right answer to each question, and tasks that need their solution', async () => {

@@ -70,6 +70,7 @@ export const texts = {
   'answer.page.new': 'The page has loaded after <b>{now}</b> instead of {before}.',
   'answer.page.none': 'The page <b>does not finish loading</b>.',
   'answer.metric.messagesHandledAgain': 'Messages that are handled again: <b>{now}</b> instead of {before}.',
+  'answer.metric.lastDelayMs': 'The last message takes <b>{now}</b> to the receiver, instead of {before}.',
   'answer.metric.messagesAgain': 'Duplicate deliveries: <b>{now}</b> instead of {before}.',
   'answer.metric.filesComplete': 'Peers that complete the file: <b>{now}</b> instead of {before}.',
   'answer.metric.readingsDropped': 'Readings that are lost in full buffers: <b>{now}</b> instead of {before}.',

@@ -65,6 +65,7 @@ export const texts = {
   'answer.page.new': '页面加载完成的时间从 {before} 变为 <b>{now}</b>。',
   'answer.page.none': '页面<b>没能加载完</b>。',
   'answer.metric.messagesHandledAgain': '重复处理的消息从 {before} 条变为 <b>{now}</b> 条。',
+  'answer.metric.lastDelayMs': '最后一条消息到接收方的时延从 {before} 变为 <b>{now}</b>。',
   'answer.metric.messagesAgain': '重复投递从 {before} 次变为 <b>{now}</b> 次。',
   'answer.metric.filesComplete': '下载完整文件的节点从 {before} 个变为 <b>{now}</b> 个。',
   'answer.metric.readingsDropped': '因缓冲区已满而丢失的读数从 {before} 条变为 <b>{now}</b> 条。',

@@ -144,8 +144,8 @@ test.each([
 ])('the record %d, %d has the bytes that other encoders write', (id, temp) => {
   const [diagram] = read('bytes', 'message-record', SECOND, { sensorId: id, temperature: temp }).diagrams;
   const [json, cbor, , protobuf] = diagram!.formats;
-  const valueOf = (format: typeof json, at: number) =>
-    format!.bytes.flatMap(({ field, isValue, text }) => (field === at && isValue ? text : [])).join('');
+  const valueOf = (format: typeof json, place: number) =>
+    format!.bytes.flatMap(({ field, isValue, text }) => (field === place && isValue ? text : [])).join('');
   expect(json!.bytes.map(({ text }) => text).join('')).toBe(JSON.stringify({ id, temp }));
   expect([valueOf(json, 0), valueOf(json, 1)]).toEqual([String(id), String(temp)]);
   expect(valueOf(cbor, 1)).toBe(Buffer.from(encodeCbor(temp)).toString('hex'));

@@ -43,7 +43,7 @@ export function recordOf(
   sensor: string,
   number: number,
 ): SensorRecord {
-  if (record === 'single')
+  if (record === 'single') {
     return {
       schema: singleReading,
       fields: [
@@ -51,6 +51,7 @@ export function recordOf(
         ['temp', temperature],
       ],
     };
+  }
   return {
     schema: reading,
     fields: [

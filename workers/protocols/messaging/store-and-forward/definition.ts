@@ -16,7 +16,9 @@ export const storeAndForwardDefinition = defineEntry({
   settings: storeAndForwardSettings,
   metrics: storeAndForwardMetrics,
   headline: storeAndForwardHeadline,
-  result: metricResult('lastDelayMs'),
+  // A message that never arrives has no delay to compare.
+  result: (...ends) =>
+    ends.every(({ metric }) => metric('lastDelayMs')) ? metricResult('lastDelayMs')(...ends) : null,
   keyMetric: 'lastDelayMs',
   charts: [storeAndForwardTiming],
   steps: storeAndForwardSteps,

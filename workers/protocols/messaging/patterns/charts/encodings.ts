@@ -80,7 +80,7 @@ export const patternsEncodings: ChartFold<Value> = {
         ...(encoding === 'protobuf' && { schema }),
         use,
         length: bytes.length,
- onLink: Math.max(SMALLEST, HEADERS + bytes.length),
+        onLink: Math.max(SMALLEST, HEADERS + bytes.length),
         bytes: describeBytes(encoding, record, bytes),
       } as const;
     });
