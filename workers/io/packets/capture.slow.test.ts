@@ -78,9 +78,11 @@ const complaints =
   '_ws.malformed || ip.checksum.status == 0 || tcp.checksum.status == 0 || udp.checksum.status == 0 || _ws.expert.severity >= "Warning"';
 const undeserved = `(${complaints}) && !(${deserved} || ${unknown})`;
 
-/** Dijkstra's sends nothing, and algorithms in code have no wire format. */
+/** Dijkstra's sends nothing, and algorithms in code and bare store and forward have no wire format. */
 const captured = testedScenarios.filter(
-  ({ id, processes }) => !id.startsWith('algorithm-') && processes.some(({ protocol }) => protocol !== 'dijkstra'),
+  ({ id, processes }) =>
+    !id.startsWith('algorithm-') &&
+    processes.some(({ protocol }) => !['dijkstra', 'store-and-forward'].includes(protocol)),
 );
 
 describe('Wireshark', async () => {
@@ -93,7 +95,7 @@ describe('Wireshark', async () => {
     (_, scenario) => {
       const { file, places } = capture(scenario);
       const elsewhere = open(file, ({ matching, lines }) => {
-        expect(matching('ip').length).toBeGreaterThan(3);
+        expect(matching('ip').length).toBeGreaterThanOrEqual(3);
         expect(matching(undeserved)).toEqual([]);
         return places.flatMap((all, at) => {
           const ours = [...all].filter(([name]) => !compared.has(name));

@@ -109,7 +109,10 @@ function links(): JsonObject {
 
 function run(registry: Registry): JsonObject {
   const runnables = [...runnablesOf(registry)];
-  const settings = runnables.map(([key, { entry }]) => [key, objectOf({ on: names, ...propertiesOf(entry.settings) })]);
+  const settings = runnables.map(([key, { entry }]) => [
+    key,
+    objectOf({ on: names, cluster: name, ...propertiesOf(entry.settings) }),
+  ]);
   return { anyOf: [{ enum: runnables.map(([key]) => key) }, objectOf(Object.fromEntries(settings))] };
 }
 

@@ -43,6 +43,7 @@ type Wanted = Runnable & {
   readonly path: Path;
   readonly on: ProcessSpec['nodes'] | undefined;
   readonly config: JsonObject;
+  readonly cluster: string | undefined;
 };
 
 function readWanted(reader: Reader, value: Json | undefined, names: Names, registry: Registry): readonly Wanted[] {
@@ -59,10 +60,13 @@ function readWanted(reader: Reader, value: Json | undefined, names: Names, regis
     const given = reader.object(written, path);
     const left = Object.keys(given).filter((key) => unsimulated.some((known) => isCalled(key, known)));
     for (const key of left) reader.report([...path, key], 'settings.not-simulated');
-    const config = readSettings(reader, settings, omitted(given, left), path, names, ['on']);
+    const cluster = typeof given['cluster'] === 'string' && given['cluster'] !== '' ? given['cluster'] : undefined;
+    const config = readSettings(reader, settings, omitted(given, cluster ? [...left, 'cluster'] : left), path, names, [
+      'on',
+    ]);
     const on =
       given['on'] === 'all' ? 'all' : given['on'] === undefined ? undefined : names.list(given['on'], [...path, 'on']);
-    return [{ ...runnable, name, path, on, config }];
+    return [{ ...runnable, name, path, on, config, cluster }];
   });
 }
 
@@ -170,10 +174,15 @@ export function readRun(
   const written = readWanted(reader, value, names, registry);
   const wanted = exact ? written : written.toSorted((a, b) => heightOf(a) - heightOf(b));
   const placed = wanted.map((each) => (exact ? undefined : placedOf(reader, each, network, wanted.length === 1)));
-  const specs = wanted.map(({ entry, on, config }, at): ProcessSpec => {
+  const specs = wanted.map(({ entry, on, config, cluster }, at): ProcessSpec => {
     const own = ownSpec(placed[at], entry);
     const usual = { ...(!exact && entry.shortDefaults), ...own?.config };
-    return { protocol: entry.protocol.name, nodes: on ?? own?.nodes ?? 'all', config: { ...usual, ...config } };
+    return {
+      protocol: entry.protocol.name,
+      nodes: on ?? own?.nodes ?? 'all',
+      config: { ...usual, ...config },
+      ...(cluster && { cluster }),
+    };
   });
   const layered = exact ? specs : withLowerLayers(specs, wanted, network, registry);
   wanted.forEach(({ entry, path }, at) => {

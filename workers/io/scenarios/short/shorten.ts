@@ -73,9 +73,12 @@ function linkSpellings(links: readonly LinkSpec[]): readonly Json[] {
 
 /** The spellings of the processes: the highest protocols alone, then more and more, and last the exact list. */
 function runSpellings(processes: readonly ProcessSpec[], registry: Registry): readonly Json[] {
-  const entries = processes.map(({ protocol, nodes, config }) => {
+  const entries = processes.map(({ protocol, nodes, config, cluster }) => {
     const settings = registry.find((entry) => entry.protocol.name === protocol)?.settings ?? {};
-    return [protocol, { ...(nodes !== 'all' && { on: nodes }), ...writtenSettings(settings, config) }] as const;
+    return [
+      protocol,
+      { ...(nodes !== 'all' && { on: nodes }), ...(cluster && { cluster }), ...writtenSettings(settings, config) },
+    ] as const;
   });
   const highest = entries.length > 4 ? [] : entries.map((_entry, at) => Object.fromEntries(entries.slice(-at - 1)));
   return [...highest, entries.map(([protocol, given]) => ({ [protocol]: given }))];

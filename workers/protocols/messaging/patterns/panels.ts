@@ -58,10 +58,13 @@ function underwayPanel({ underway }: State): Panel {
   ]);
 }
 
+/** A stream's key without the length that it begins with. */
+const nameOfStream = (key: string): string => key.slice(key.indexOf(' ') + 1).trim();
+
 /** The receiver's progress in the order: its vector clock. */
 function orderPanel({ delivered }: State): Panel {
   const fields = tableEntries(delivered).map(([stream, number]) => ({
-    name: { key: 'patterns.field.stream', args: { stream: stream.slice(stream.indexOf(' ') + 1).trim() } },
+    name: { key: 'patterns.field.stream', args: { stream: nameOfStream(stream) } },
     value: String(number),
   }));
   return fieldsPanel('order', 'patterns.panel.order', fields.slice(0, ROWS_MAX));
@@ -88,7 +91,7 @@ const STREAMS_MAX = 64;
  */
 function broadcastOf({ newest }: State): Pick<View, 'knows' | 'badge' | 'gossip'> {
   const [streams, latest] = [tableKeys(newest), tableValues(newest)];
-  const knows = latest.slice(0, STREAMS_MAX).map(({ number }, at) => [streams[at]!, number] as const);
+  const knows = latest.slice(0, STREAMS_MAX).map(({ number }, at) => [nameOfStream(streams[at]!), number] as const);
   const only = latest.length === 1 ? latest[0] : undefined;
   return { knows, gossip: { from: only?.from ?? null }, ...(only && { badge: `#${only.number}` }) };
 }
