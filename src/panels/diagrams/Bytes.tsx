@@ -5,7 +5,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { NothingYet } from '../shared/NothingYet.tsx';
 import type { StageViewProps } from '../shared/stage-view.ts';
 import { linkBetween, NodeShape, useNow, Wire, type Now } from './network.tsx';
-import { isLow, Label, Sheet, sizeFor, useDiagrams, type Size } from './Sheet.tsx';
+import { Label, Sheet, sizeFor, useDiagrams, useIsLow, type Size } from './Sheet.tsx';
 
 const hues = ['k-blue', 'k-orange', 'k-teal'];
 const hueOf = (field: number | null): string => (field === null ? 'k-slate' : hues[field % hues.length]!);
@@ -22,8 +22,9 @@ export function Bytes(props: StageViewProps): ReactNode {
   const { session, view } = props;
   const [diagram] = useDiagrams(props, 'bytes');
   const now = useNow(session);
+  const isLow = useIsLow(props);
   if (!diagram || !now) return <NothingYet session={session} view={view} />;
-  const hasRecords = !isLow(props);
+  const hasRecords = !isLow;
   const size = sizeFor(props, hasRecords ? undefined : 260);
   const width = size.isNarrow ? 180 : 280;
   const formats = diagram.formats.filter(({ use }) => view.id !== 'sent' || use !== 'never');

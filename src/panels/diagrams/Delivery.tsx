@@ -11,7 +11,7 @@ import type { StageViewProps } from '../shared/stage-view.ts';
 import { axisEnd } from './delay-terms.ts';
 import { layOut, type Box, type Layout } from './delivery-layout.ts';
 import { nameOf, NodeShape, Packets, useNow, Wire, type Now, type Point } from './network.tsx';
-import { isLow, Label, Sheet, sizeFor, useDiagrams, useWords } from './Sheet.tsx';
+import { Label, Sheet, sizeFor, useDiagrams, useIsLow, useWords } from './Sheet.tsx';
 
 /** The heights of the title, and of the line below the network. */
 const [TITLE, FOOT] = [62, 40];
@@ -27,8 +27,9 @@ export function Delivery(props: StageViewProps): ReactNode {
   const { session, view } = props;
   const all = useDiagrams(props, 'delivery');
   const now = useNow(session);
+  const isLow = useIsLow(props);
   if (all.length === 0 || !now) return <NothingYet session={session} view={view} />;
-  const size = sizeFor(props, isLow(props) ? 320 : undefined);
+  const size = sizeFor(props, isLow ? 320 : undefined);
   const isMarked = ({ nodes }: DeliveryDiagram) => nodes[0]!.node === view.mark;
   const diagrams = size.isNarrow && all.some(isMarked) ? all.filter(isMarked) : all;
   const width = size.width / diagrams.length;

@@ -6,6 +6,7 @@ import type { TextRef } from '../../../workers/core/model/presentation/view.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { useMeasures } from '../../run/state/measures.ts';
+import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { textWidth } from '../../stage/layout/geometry.ts';
@@ -38,8 +39,10 @@ export type Size = { readonly width: number; readonly height: number; readonly i
 /** On a phone, the height that is left to the button in the top corner. */
 const CORNER = 36;
 
-/** Whether the room is as low as that of one of two runs. */
-export const isLow = ({ width, height }: StageViewProps): boolean => height < 320 && width > 2.5 * height;
+/** Whether the diagram is one of two, above each other. */
+export function useIsLow({ session, width, height }: StageViewProps): boolean {
+  return useRuns(session).length > 1 && width > 2.5 * height;
+}
 
 /** @param least the height that the diagram needs */
 export function sizeFor({ width, height }: StageViewProps, least = 440): Size {

@@ -46,7 +46,7 @@ export function layOut(
   );
   const hasQueue = (id: NodeId) => nodes.some(({ node, queue }) => node === id && queue);
   const hasQueues = nodes.some(({ queue }) => queue);
-  const isAcross = room.width > 500 && (hasQueues || layers.length > 3);
+  const isAcross = room.width > 500 && (hasQueues || layers.length > (room.width > 900 ? 2 : 3));
   const queueWidth =
     isAcross && hasQueues ? Math.min(320, (room.width < 700 && outgoing.length > 0 ? 0.19 : 0.24) * room.width) : 0;
   const breadth = Math.max(...layers.map(({ length }) => length));
