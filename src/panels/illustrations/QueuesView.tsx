@@ -64,11 +64,16 @@ export function QueuesView({ shown, view, ...room }: IllustrationProps<Queues>):
           <Band row={row} layout={layout} placed={placed[at]!} />
         </g>
       ))}
-      {/* In one list and a fixed order, an item keeps its element when it changes rows, and glides there. */}
+      {/* In one list and a fixed order, an item keeps its element when it changes rows, and glides there. A duplicate has its own. */}
       {items
         .toSorted((a, b) => (a.id < b.id ? -1 : 1))
-        .map((item) => (
-          <Moving key={item.id} x={item.x} y={item.y} className={item.hue}>
+        .map((item, at, all) => (
+          <Moving
+            key={`${item.id} ${at - all.findIndex(({ id }) => id === item.id)}`}
+            x={item.x}
+            y={item.y}
+            className={item.hue}
+          >
             <Item
               item={item}
               note={noteOf(item)}
