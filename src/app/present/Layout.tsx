@@ -16,6 +16,7 @@ import { Tools } from './Tools.tsx';
 import { usePresentKeys, type Moves } from './usePresentKeys.ts';
 import { Sliders } from '../../panels/sliders/Sliders.tsx';
 import { isPlayingLesson } from '../../run/state/lesson.ts';
+import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 
 export type Steps = { readonly count: number; readonly current: number; readonly goTo: (step: number) => void };
 
@@ -27,6 +28,8 @@ type Props = ScreenProps &
     readonly sentence: ReactNode;
     /** What stands under the picture: the choices of a question, or a task. */
     readonly controls?: ReactNode;
+    /** A lesson's result. It stands beside the title where there is room, so that the picture keeps its size. */
+    readonly result?: ReactNode;
     /** What takes the place of Next at the end. */
     readonly onward?: ReactNode;
     /** The first items of the menu. */
@@ -38,8 +41,9 @@ type Props = ScreenProps &
 
 /** The one layout of Present. */
 export function Layout(props: Props): ReactNode {
-  const { session, pair, title, steps, exit, sentence, controls, items = [], hasInspector = false } = props;
+  const { session, pair, title, steps, exit, sentence, controls, result, items = [], hasInspector = false } = props;
   const text = useText();
+  const isPhone = useMedia(PHONE);
   const warnings = useStore(session.store, (state) => state.info.warnings);
   const exportedCaption = useStore(session.store, (state) => state.exportedCaption);
   usePresentKeys(session, { next: props.next, back: props.back, leave: embedding ? null : exit.leave });
@@ -50,6 +54,7 @@ export function Layout(props: Props): ReactNode {
     <section className="slide" aria-label={title}>
       <header>
         <h1>{title}</h1>
+        {isPhone ? null : result}
         <Tools session={session} items={items} />
         <Dots {...steps} isLesson={isPlayingLesson(session.store.getState())} />
         {embedding ? (
@@ -63,7 +68,10 @@ export function Layout(props: Props): ReactNode {
         {embedding?.metrics ? <LiveMetrics session={session} /> : null}
         <Picture session={session} pair={pair} hasInspector={hasInspector} />
         {props.hasSliders === false ? null : <Sliders session={session} />}
-        <div className="slidecontrols">{controls}</div>
+        <div className="slidecontrols">
+          {controls}
+          {isPhone ? result : null}
+        </div>
         {warnings?.length ? <Warnings warnings={warnings} /> : null}
         <ProblemBanner session={session} />
         <Computing session={session} />

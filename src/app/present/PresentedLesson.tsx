@@ -59,7 +59,8 @@ export function PresentedLesson(props: ScreenProps): ReactNode {
             said && <Sentence {...said} departure={departure} />
           )
         }
-        controls={said && <Controls key={step} {...said} save={() => setSaving(true)} />}
+        controls={said && <Controls key={step} {...said} />}
+        result={said && <FinalScore {...said} save={() => setSaving(true)} />}
         hasSliders={offersSliders(steps[step])}
       />
       {isSaving && loaded ? <ResultDialog session={session} loaded={loaded} close={() => setSaving(false)} /> : null}
@@ -137,8 +138,7 @@ function offersSliders({ question, task }: Partial<LessonStep> = {}): boolean {
 
 const isGraded = ({ lesson }: LoadedLesson): boolean => lesson.steps.some(({ question, task }) => question ?? task);
 
-function Controls({ session, loaded, progress, save }: StepProps & { readonly save: () => void }): ReactNode {
-  const text = useText();
+function Controls({ session, loaded, progress }: StepProps): ReactNode {
   const { step, responses } = progress;
   const { question, task } = loaded.lesson.steps[step]!;
   const planned = loaded.plan[step]!;
@@ -151,15 +151,25 @@ function Controls({ session, loaded, progress, save }: StepProps & { readonly sa
       {task && !planned.problem ? (
         <TaskPanel session={session} task={task} planned={planned} wasDone={response?.attempt !== undefined} />
       ) : null}
-      {step === loaded.plan.length - 1 && isGraded(loaded) ? (
-        <div className="lessonrow lessonscore">
-          <Score session={session} loaded={loaded} responses={responses} />
-          <button type="button" className="btn" onClick={save}>
-            {text('lesson.result.save')}
-          </button>
-        </div>
-      ) : null}
     </>
+  );
+}
+
+function FinalScore({
+  session,
+  loaded,
+  progress: { step, responses },
+  save,
+}: StepProps & { readonly save: () => void }): ReactNode {
+  const text = useText();
+  if (step < loaded.plan.length - 1 || !isGraded(loaded)) return null;
+  return (
+    <div className="lessonrow lessonscore">
+      <Score session={session} loaded={loaded} responses={responses} />
+      <button type="button" className="btn" onClick={save}>
+        {text('lesson.result.save')}
+      </button>
+    </div>
   );
 }
 

@@ -72,14 +72,16 @@ export function OutcomeSentence({ session, outcome }: Props & { readonly outcome
   );
 }
 
-/** What an outcome answers: the question that its author has written it for, or else the user's change. */
+/** What an outcome answers: the question that its author has written it for, or else what is compared. */
 function Cause({ session, outcome }: Props & { readonly outcome: Outcome }): ReactNode {
+  const text = useText();
   const language = useLanguage();
   const { session: changed = session, answer } = outcome.answers[0] ?? {};
   const branch = useStore(changed.store, (state) => state.branch);
   const question = changed.store.getState().info.scenario.text[language].try;
   const value = valueOf(answer);
-  const change = branch === 0 ? '' : describeChange(changed, branch, value);
+  const own = branch === 0 ? '' : describeChange(changed, branch, value);
+  const change = outcome.isOfPair ? text('answer.against', { a: 'A', b: 'B' }) : own;
   return <small>{keepUnits(value?.written ? question : change)}</small>;
 }
 

@@ -19,6 +19,8 @@ type Answers = {
   readonly followed: Followed | null | undefined;
   readonly answers: readonly (RunOnPage & Pick<Asked, 'answer'>)[];
   readonly isPending: boolean;
+  /** The answer compares B with A, and not a run with itself before the change. */
+  readonly isOfPair?: boolean;
   /** The time of the change; null without one. */
   readonly actedAt: Nanoseconds | null;
   /** The answers about A and B. */
@@ -80,6 +82,7 @@ function useAnswers(focused: Session): Answers {
     followed,
     answers: [{ session, letter, answer }],
     isPending: !answer,
+    isOfPair,
     actedAt: value === null ? null : (value?.from ?? 0),
     inEach: runs.map((run) => (run.session === session ? value : undefined)),
     only: undefined,

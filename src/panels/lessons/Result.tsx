@@ -33,7 +33,8 @@ export function Score({ session, loaded, responses }: Props & { readonly respons
     .map(({ step }) => String(step + 1));
   return (
     <p className="lessonnote">
-      {text('lesson.score', { points, maximum })} {open.length > 0 ? text('lesson.score.open', { steps: open }) : null}
+      {text('lesson.score', { points, maximum })}{' '}
+      {open.length > 0 ? <span>{text('lesson.score.open', { steps: open })}</span> : null}
     </p>
   );
 }

@@ -54,14 +54,13 @@ function useSteadyPicture({ store }: Session) {
   return row;
 }
 
-/** Whether a setting may be moved: not before a prediction is made, and in a task only if the task allows it. */
+/** Whether a setting may be moved: in a task only if the task allows it. */
 function useLessonRule(session: Session): (setting: string) => boolean {
   const progress = useStore(session.store, (state) => (isPlayingLesson(state) ? state.lesson!.progress : null));
   const loaded = useStore(lessonController(session).store, (state) => state.loaded);
   if (!progress) return () => true;
   const step = loaded?.lesson.steps[progress.step];
   if (!step) return () => false;
-  if (step.question) return () => progress.responses.some((response) => response.step === progress.step);
   return (setting) => !step.task || (step.task.allow ?? []).some((each) => 'name' in each && each.name === setting);
 }
 
