@@ -7,6 +7,11 @@ import { ScenarioScreen, ErrorScreen } from './shell/ScenarioScreen.tsx';
 import { useSource } from './routing/useSource.ts';
 import { NavigationContext } from './routing/navigation.ts';
 
+const PresentScreen = lazyComponent(
+  async () => (await Promise.all([import('./present/PresentScreen.tsx'), loadDeferredTexts()]))[0],
+  'PresentScreen',
+  () => <main className="sorry" data-idle="false" aria-busy="true" />,
+);
 // Loaded lazily, since a scenario's own URL does not need the gallery.
 const Gallery = lazyComponent(
   async () => (await Promise.all([import('./gallery/GalleryPage.tsx'), loadDeferredTexts()]))[0],
@@ -26,7 +31,7 @@ export function App({ client }: { readonly client: SimulatorClient }): ReactNode
         ) : null}
         {isMissing ? <ErrorScreen sentence={text('app.file-missing')} /> : null}
         {source === null && !isMissing ? <Gallery simulator={client.simulator} /> : null}
-        {source ? <ScenarioScreen key={number} client={client} source={source} /> : null}
+        {source ? <ScenarioScreen key={number} client={client} source={source} Present={PresentScreen} /> : null}
       </NavigationContext>
     </OpenFile>
   );

@@ -13,7 +13,7 @@ import { leaveScrollingToHost } from '../embed/scrolling.ts';
 import { writePlayheadAttributes } from '../shell/playhead-attributes.ts';
 import type { ScreenProps } from '../shell/ScenarioScreen.tsx';
 import { PresentedRun } from './PresentedRun.tsx';
-import { presenting } from './presenting.ts';
+import { presenting } from '../routing/presenting.ts';
 import { useScaledSize } from './useScaledSize.ts';
 import { keepFocus } from '../shell/keep-focus.ts';
 import './present.css';

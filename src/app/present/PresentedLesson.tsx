@@ -19,7 +19,7 @@ import { lessonHash } from '../../run/persistence/route.ts';
 import { noProgress } from '../../run/state/lesson.ts';
 import type { Session } from '../../run/state/types.ts';
 import type { ScreenProps } from '../shell/ScenarioScreen.tsx';
-import { setPresenting } from './presenting.ts';
+import { setPresenting } from '../routing/presenting.ts';
 import { EventSentence, OutcomeSentence } from './sentences.tsx';
 import { Layout } from './Layout.tsx';
 import { useOutcome } from './useOutcome.ts';

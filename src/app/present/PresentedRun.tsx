@@ -7,7 +7,7 @@ import { Rail } from '../../panels/timeline/Rail.tsx';
 import { Keys } from '../../panels/timeline/Transport.tsx';
 import type { Session } from '../../run/state/types.ts';
 import type { ScreenProps } from '../shell/ScenarioScreen.tsx';
-import { setPresenting } from './presenting.ts';
+import { setPresenting } from '../routing/presenting.ts';
 import { EventSentence, KeyStepSentence, OutcomeSentence } from './sentences.tsx';
 import { Layout } from './Layout.tsx';
 import { useOutcome, type Outcome } from './useOutcome.ts';

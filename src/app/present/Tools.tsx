@@ -13,7 +13,7 @@ import type { Session } from '../../run/state/types.ts';
 import { RequestButton } from '../../stage/RequestButton.tsx';
 import { useHistory } from '../commands/useHistory.ts';
 import { useTheme } from '../shell/Choices.tsx';
-import { presenting } from './presenting.ts';
+import { presenting } from '../routing/presenting.ts';
 
 type Props = { readonly session: Session; readonly items: readonly MenuItem[] };
 

@@ -18,7 +18,7 @@ import { useHistory } from '../commands/useHistory.ts';
 import { useShortcuts } from '../commands/useShortcuts.ts';
 import { useTypedAhead } from '../commands/useTypedAhead.ts';
 import type { OpenedMenu } from '../../base/ui/open-menu.ts';
-import { setPresenting } from '../present/presenting.ts';
+import { setPresenting } from '../routing/presenting.ts';
 
 const MoreMenu = lazyComponent(() => import('./MoreMenu.tsx'), 'MoreMenu');
 

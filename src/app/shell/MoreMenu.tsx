@@ -24,7 +24,7 @@ import type { BufferedInput } from '../commands/useTypedAhead.ts';
 import { NavigationContext } from '../routing/navigation.ts';
 import { offersWeakSpots } from '../../panels/weak-spots/DesignCard.tsx';
 import type { OpenedMenu } from '../../base/ui/open-menu.ts';
-import { presenting, setPresenting } from '../present/presenting.ts';
+import { presenting, setPresenting } from '../routing/presenting.ts';
 
 const Palette = lazyComponent(() => import('../palette/Palette.tsx'), 'Palette');
 const Shortcuts = lazyComponent(() => import('../palette/Shortcuts.tsx'), 'Shortcuts');

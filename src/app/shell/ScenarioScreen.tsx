@@ -1,4 +1,13 @@
-import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
+import {
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  useSyncExternalStore,
+  type ComponentType,
+  type ReactNode,
+} from 'react';
 import { useStore } from 'zustand';
 import { loadDeferredTexts, useLanguage, useText } from '../../base/i18n/text.ts';
 import { RetryBoundary, lazyComponent } from '../../base/ui/lazy-component.tsx';
@@ -25,13 +34,7 @@ import { showsDetails } from '../../run/state/details.ts';
 import { isEditingLesson, isPlayingLesson } from '../../run/state/lesson.ts';
 import { useMedia } from '../../base/ui/useMedia.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
-import { presenting } from '../present/presenting.ts';
-
-const PresentScreen = lazyComponent(
-  async () => (await Promise.all([import('../present/PresentScreen.tsx'), loadDeferredTexts()]))[0],
-  'PresentScreen',
-  () => <main className="sorry" data-idle="false" aria-busy="true" />,
-);
+import { presenting } from '../routing/presenting.ts';
 
 const Said = lazyComponent(() => import('../../dialogs/share/SharedComment.tsx'), 'SharedComment');
 const Warnings = lazyComponent(() => import('./Warnings.tsx'), 'Warnings');
@@ -65,6 +68,8 @@ document.addEventListener('focusin', () => (hadFocus = true), { once: true });
 type Props = {
   readonly client: SimulatorClient;
   readonly source: Source;
+  /** The screen of `?present`, of a lesson and of an embed. */
+  readonly Present: ComponentType<ScreenProps>;
 };
 
 /** Opens one run, or two side by side. */
@@ -73,7 +78,7 @@ export function ScenarioScreen(props: Props): ReactNode {
   return <Opening key={attempt} again={() => setAttempt(attempt + 1)} {...props} />;
 }
 
-function Opening({ client, source, again }: Props & { readonly again: () => void }): ReactNode {
+function Opening({ client, source, Present, again }: Props & { readonly again: () => void }): ReactNode {
   const text = useText();
   const opened = useSession(client, source);
   switch (opened.kind) {
@@ -99,7 +104,7 @@ function Opening({ client, source, again }: Props & { readonly again: () => void
     case 'open':
       return (
         <CompareContext value={opened}>
-          <Runs session={opened.session} pair={opened.pair} />
+          <Runs session={opened.session} pair={opened.pair} Present={Present} />
         </CompareContext>
       );
   }
@@ -131,7 +136,7 @@ type RunsProps = { readonly session: OpenSession; readonly pair: Pair | null };
 const noRuns: readonly RunOnPage[] = [];
 
 /** The screen of one or two runs. The bar, panels, caption and transport belong to the focused run. */
-function Runs({ session, pair }: RunsProps): ReactNode {
+function Runs({ session, pair, Present }: RunsProps & Pick<Props, 'Present'>): ReactNode {
   const focused = useSyncExternalStore(
     (changed) => pair?.store.subscribe(changed) ?? (() => {}),
     () => pair?.store.getState().focused ?? session,
@@ -142,7 +147,7 @@ function Runs({ session, pair }: RunsProps): ReactNode {
   );
   const isAsked = useStore(presenting, (now) => now.isAsked || now.isExporting);
   const isLesson = useStore(focused.store, isPlayingLesson);
-  const Screen = isAsked || isLesson || embedding ? PresentScreen : FullScreen;
+  const Screen = isAsked || isLesson || embedding ? Present : FullScreen;
   return (
     <RunsContext value={runs}>
       <Screen session={focused} first={session} pair={pair} />
