@@ -43,6 +43,9 @@ function findButtonLabel(session: Session, branch: BranchId): string | null {
   return isFromButton ? suggestionLabel(suggestion, scenario, longNames(session), false) : null;
 }
 
+const describeEdit = (before: Scenario, after: Scenario, isDrag: boolean): string =>
+  (isDrag && describeDrag(before, after)) || editLabel(before, after);
+
 /**
  * A description of the change that has made a branch.
  * @param before the scenario from which the settings dialog opened this run
@@ -60,9 +63,7 @@ export function describeChange(
   const { edit, parent = null } = findBranch(branches, branch) ?? {};
   if (!edit || (edit.kind === 'draw' && memberChangesIn(edit.do).length === 0)) {
     const earlier = parent === null ? before : factsOfBranch(branches, answer?.without ?? parent)?.scenario;
-    return (
-      (isBySlider(edit) && describeDrag(earlier ?? scenario, scenario)) || editLabel(earlier ?? scenario, scenario)
-    );
+    return describeEdit(earlier ?? scenario, scenario, isBySlider(edit));
   }
   if (edit.kind !== 'remove') {
     const actions = edit.kind === 'add' ? listLastAction({ branches, branch }).map(asChosen) : [edit.do];
