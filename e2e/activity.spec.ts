@@ -38,3 +38,11 @@ test('a message that is longer than its link can be clicked anywhere, and shows 
   await expect(inspector).toContainText('8,192 B ÷ 10 Mb/s');
   await expect(inspector).toContainText('12.55 ms');
 });
+
+test('a click on a diagram crashes a node, and the message no longer reaches those behind it', async ({ page }) => {
+  await openScenario(page, 'message-patterns', '10 ms');
+  await page.locator('.diagram').getByRole('button', { name: 'Crash M' }).click();
+  await goTo(page, '190 ms');
+  await expect(page.locator('.diagram .host.is-lit text')).toHaveText(['A', 'W', 'X', 'Y', 'Z']);
+  await isAccessible(page, '.stageview');
+});

@@ -38,6 +38,8 @@ test('"Why?" is about the step in the caption, although events of hidden layers 
 
 test('a broadcast shows who has the latest message, and the tree by which it came', async ({ page }) => {
   await openScenario(page, 'message-broadcast', '0.09 s');
+  await expect(page.locator('.diagram')).toContainText(['11 copies, 4 wasted', '7 copies']);
+  await page.getByRole('button', { name: 'View on the stage' }).click();
   await expect(page.getByText('8 of 8 have the latest message')).toHaveCount(2);
   await expect(network(page).first().locator('.gossip path')).toHaveCount(7);
 });
