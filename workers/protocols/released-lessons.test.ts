@@ -13,6 +13,10 @@ const RELEASED = {
   'keys-and-partitions': 'broker-partitions 2:3 4:task',
   'crashed-worker': 'broker-work-queue 3:3 4:task',
   'whose-lock': 'coordination-lock 2:3 3:task',
+  'did-it-arrive': 'message-receipt 3:task 5:task 6:2',
+  'lost-segment': 'message-socket 3:2 5:task',
+  'slow-subscriber': 'message-slow-subscriber 2:3 3:task',
+  'wait-or-send': 'message-wait-or-send 1:3 4:task',
 };
 
 test.each(Object.entries(RELEASED))(

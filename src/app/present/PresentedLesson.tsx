@@ -5,6 +5,8 @@ import {
   type LessonProgress,
   type LessonStep,
 } from '../../../workers/core/model/presentation/lesson.ts';
+import { keepUnits } from '../../base/i18n/keep-units.tsx';
+import { describeChange } from '../../panels/answer/Change.tsx';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
 import type { MenuItem } from '../../base/ui/Menu.tsx';
@@ -51,7 +53,7 @@ export function PresentedLesson(props: ScreenProps): ReactNode {
         {...movesOf(controller, step, departure)}
         exit={{ name: text('lesson.leave'), leave: () => leave(session) }}
         items={said ? listItems(said, text, () => setSaving(true)) : []}
-        hasInspector={needsInspector(steps[step]?.task)}
+        hasInspector={needsInspector(steps[step]?.task, loaded?.plan[step])}
         sentence={
           problem ? (
             <span role="alert">{problemText(problem)}</span>
@@ -116,18 +118,27 @@ function Sentence({ departure, ...step }: StepProps & { readonly departure: Depa
   );
   // A question that is left to the sliders stays while they move, since the picture answers it.
   const isOpenQuestion = /[?？]$/.test(textInLanguage('en', loaded.lesson.steps[progress.step]!.says));
-  if (departure === 'changed' && (hasActed || !isOpenQuestion)) return <Measured session={step.session} />;
+  if (departure === 'changed' && hasActed) return <Measured session={session} />;
+  if (departure === 'changed' && !isOpenQuestion) return <Moved session={session} />;
   return departure === 'played' ? <EventSentence session={step.session} /> : <StepSentence {...step} />;
 }
 
-/** What the learner's own change does. After an action the run goes on to where that can be seen. */
+/** A step shows one moment, of which figures of the whole run would say nothing. So the picture alone answers a slider. */
+function Moved({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const branch = useStore(session.store, (state) => state.branch);
+  return (
+    <>
+      {keepUnits(describeChange(session, branch, null))} <small>{text('present.back-to-step')}</small>
+    </>
+  );
+}
+
+/** What the learner's own action does. The run goes on to where that can be seen. */
 function Measured({ session }: { readonly session: Session }): ReactNode {
   const outcome = useOutcome(session);
   const { show } = outcome;
-  useEffect(() => {
-    const { branches, branch } = session.store.getState();
-    if (findBranch(branches, branch)?.edit?.kind === 'add') show();
-  }, [session, show]);
+  useEffect(() => show(), [show]);
   return <OutcomeSentence session={session} outcome={outcome} />;
 }
 

@@ -3,6 +3,8 @@ import { useStore } from 'zustand';
 import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
+import { SettingsUnlikeText } from '../../panels/caption/Opening.tsx';
+import { Clock } from '../../panels/timeline/Clock.tsx';
 import { Rail } from '../../panels/timeline/Rail.tsx';
 import { Keys } from '../../panels/timeline/Transport.tsx';
 import type { Session } from '../../run/state/types.ts';
@@ -59,10 +61,11 @@ function Sentence({ session, subject, outcome }: SentenceProps): ReactNode {
     ({ event, time }) => event <= 0 || (time > 0 && time <= scenario.opening.time),
   );
   if (typeof subject === 'object') return <KeyStepSentence session={session} step={subject} />;
-  if (subject === 'question') return keepUnits(question);
+  const written = (words: string): ReactNode => (<><SettingsUnlikeText session={session} />{keepUnits(words)}</>);
+  if (subject === 'question') return written(question);
   if (subject === 'answer') return <OutcomeSentence session={session} outcome={outcome} />;
   // The cards of a system show no single events.
-  return isOpening || showsParts ? keepUnits(watch || text('answer.hint')) : <EventSentence session={session} />;
+  return isOpening || showsParts ? written(watch || text('answer.hint')) : <EventSentence session={session} />;
 }
 
 /** The reader of an embed has no other page on which to go through single events. */
@@ -70,6 +73,7 @@ function Playback({ session }: { readonly session: Session }): ReactNode {
   return (
     <div className="slideplayback">
       <Keys session={session} />
+      <Clock session={session} />
       <Rail session={session} />
     </div>
   );

@@ -4,6 +4,7 @@ export const texts = {
   'present.leave': 'Leave Present',
   'present.next': 'Next',
   'present.back': 'Back',
+  'present.back-to-step': 'Back returns to the step’s own values.',
   'present.place': 'Step {step} of {steps}',
   'present.go-to': 'Go to step {step}',
   'present.picture': 'Picture',

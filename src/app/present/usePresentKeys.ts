@@ -1,4 +1,5 @@
 import { useEffect, useEffectEvent } from 'react';
+import { embedding } from '../../base/preferences/embedding.ts';
 import { preferences } from '../../base/preferences/preferences.ts';
 import { isText, isWithin, leavesSpace, writtenAs } from '../../base/ui/keys.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -41,8 +42,8 @@ function commandOf(press: KeyboardEvent, session: Session, moves: Moves, hasTabb
   if (!move || (hasTabbed && !key.startsWith('Page') && isWithin(press.target, OPERATED))) return null;
   // Esc puts a tool down first.
   if (move === 'leave' && (store.getState().tool !== 'select' || !moves.leave)) return null;
-  // At either end the key must not move a focused slider instead.
-  return moves[move] ?? (() => {});
+  // At either end the key must not move a focused slider instead. The page around an embed may scroll, though.
+  return moves[move] ?? (embedding && !isWithin(press.target, OPERATED) ? null : () => {});
 }
 
 /** The keys of Present. They come before those of a slider or a node that the pointer has focused. */

@@ -12,18 +12,11 @@ type Props = { readonly session: Session; readonly reading: boolean; readonly cl
 export function Opening({ session, reading, close }: Props): ReactNode {
   const text = useText();
   const words = session.store.getState().info.scenario.text[useLanguage()];
-  const source = use(CompareContext).session?.source;
-  // The comparison loads every built-in definition, which a scenario that was just opened by its id does not need.
-  const isUntouched =
-    !reading &&
-    session.store.getState().branch === 0 &&
-    source?.kind === 'scenario' &&
-    typeof source.request.scenario === 'string';
   return (
     <>
       <div className="say">
         <p className="watch">
-          {isUntouched ? null : <ChangedSettings session={session} />}
+          <SettingsUnlikeText session={session} isAsked={reading} />
           {words.watch}
         </p>
       </div>
@@ -34,4 +27,16 @@ export function Opening({ session, reading, close }: Props): ReactNode {
       ) : null}
     </>
   );
+}
+
+/** Stands before an author's text, and names the settings for which that was not written. */
+export function SettingsUnlikeText({ session, isAsked = false }: { readonly session: Session; readonly isAsked?: boolean }): ReactNode {
+  const source = use(CompareContext).session?.source;
+  // The comparison loads every built-in definition, which a scenario that was just opened by its id does not need.
+  const isUntouched =
+    !isAsked &&
+    session.store.getState().branch === 0 &&
+    source?.kind === 'scenario' &&
+    typeof source.request.scenario === 'string';
+  return isUntouched ? null : <ChangedSettings session={session} />;
 }

@@ -27,6 +27,6 @@ export const texts = {
   'diagrams.repeated_other': '重传 {count} 次',
   'diagrams.each': '每条 {size}',
   'diagrams.pending': '{count} 条在途，暂不计入',
-  'diagrams.whole': '整个发送',
+  'diagrams.whole': '不分组',
   'diagrams.packets': '{count} 个分组',
 } as const;

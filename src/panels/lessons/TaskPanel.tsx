@@ -35,7 +35,9 @@ export function TaskPanel({ session, task, planned, wasDone }: Props & { readonl
   const hasSolution = task.solution !== undefined || (planned.solution?.length ?? 0) > 0;
   const row = useRef<HTMLDivElement>(null);
   const isShown = useGoalShown(session, done ?? null);
-  const sliders = slidersOf(session.store.getState().info.scenario);
+  const { info, lesson } = session.store.getState();
+  // Only the course's tasks are known to be solvable within the ranges of the sliders.
+  const sliders = typeof lesson?.content === 'string' ? slidersOf(info.scenario) : [];
   const fields = (planned.settings ?? []).filter(({ name }) => !sliders.some(({ setting }) => setting === name));
   return (
     <>
@@ -123,8 +125,11 @@ const INSPECTOR_ACTIONS: readonly string[] = ['request', 'configure', 'set-link'
 
 const MESSAGE_ACTIONS: readonly string[] = ['drop', 'delay', 'duplicate', 'hold', 'release'];
 
-export function needsInspector(task: Task | undefined): boolean {
-  return task?.allow?.some((each) => each.kind === 'action' && INSPECTOR_ACTIONS.includes(each.action)) ?? false;
+/** A task that allows everything needs what its own solution uses. */
+export function needsInspector(task: Task | undefined, planned: PlannedStep | undefined): boolean {
+  if (!task) return false;
+  const used = task.allow ? actionsIn(task.allow) : (planned?.solution ?? []).map((each) => each.do.kind);
+  return used.some((kind) => INSPECTOR_ACTIONS.includes(kind));
 }
 
 function actionsIn(allow: Task['allow']): readonly string[] {

@@ -229,17 +229,28 @@ export class LessonController {
         if (!player.frame()) player.seekTime(info.scenario.opening.time);
         throw error;
       });
-      const resumes = this.#resumes && state.progress.step < loaded.plan.length;
+      const saved = this.#resumes ? this.#findSavedPlace(loaded, state.progress.step) : null;
+      const resumes = saved !== null;
       this.#resumes = false;
       if (!resumes) await this.#show(loaded, Math.min(state.progress.step, loaded.plan.length - 1));
       const planned = loaded.plan[this.#progress.step]!;
-      const isRevealed = resumes && planned.answer !== undefined && (info.recorded?.playhead ?? -1) > planned.event;
-      this.store.setState({ loaded, isRevealed });
+      this.store.setState({ loaded, isRevealed: saved === 'answer' });
       if (!resumes) return;
       this.#noteGiven(store.getState().branch, planned.interventions);
       if (this.#showsSolution(loaded)) this.store.setState({ solution: store.getState().branch });
       await this.#judge(loaded);
     });
+  }
+
+  /** Where in its step a saved run stands. Null if it is not that step's run or moment, as after a lesson was revised. */
+  #findSavedPlace({ lesson, plan, home }: LoadedLesson, step: number): 'step' | 'answer' | null {
+    const planned = plan[step];
+    const attempt = planned && attemptIn(this.#session, home, planned);
+    if (!attempt) return null;
+    const playhead = this.#session.store.getState().info.recorded?.playhead;
+    if (lesson.steps[step]!.task || playhead === planned.event) return 'step';
+    if (planned.answer) return playhead === planned.answer.event ? 'answer' : null;
+    return isEmpty(attempt) ? null : 'step';
   }
 
   /** A run that was left at "Show me" earns no point when it is reopened. */

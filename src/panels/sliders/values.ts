@@ -14,11 +14,9 @@ const tidy = (value: number): number => Number(value.toPrecision(12));
 
 function listLogarithmic({ from, to, unit }: Slider): number[] {
   const size = unit?.size ?? 1;
-  const stops: number[] = [];
-  for (let power = Math.floor(Math.log10(from / size)); size * 10 ** power < to; power++) {
-    stops.push(...ROUND.map((each) => tidy(each * 10 ** power * size)));
-  }
-  return stops;
+  const [first, last] = [from, to].map((end) => Math.floor(Math.log10(end) - Math.log10(size))) as [number, number];
+  const powers = Array.from({ length: last - first + 1 }, (_, at) => first + at);
+  return powers.flatMap((power) => ROUND.map((each) => tidy(each * 10 ** power * size)));
 }
 
 function listLinear({ from, to }: Slider, step: number): number[] {

@@ -18,7 +18,7 @@ export const texts = {
   'stage-view.window': 'TCP 窗口',
   'stage-view.waterfall': '请求的瀑布图',
   'stage-view.delays': '时延的组成',
-  'stage-view.timing': '时序图',
+  'stage-view.timing': '分组传输时序图',
   'stage-view.delivery': '谁收到消息',
   'stage-view.bytes': '记录的字节',
   'stage-view.throughput': '吞吐量与可靠性',

@@ -19,7 +19,7 @@ const withoutTotal = {
 } as const;
 
 /** The playhead's virtual time, and under "Details" its step. It bypasses React, since it changes in every frame. */
-export function Clock({ session, goTo }: { readonly session: Session; readonly goTo: () => void }): ReactNode {
+export function Clock({ session, goTo }: { readonly session: Session; readonly goTo?: () => void }): ReactNode {
   const text = useText();
   const seconds = useRef<HTMLSpanElement>(null);
   const long = useRef<HTMLSpanElement>(null);
@@ -67,7 +67,7 @@ export function Clock({ session, goTo }: { readonly session: Session; readonly g
       <small> s</small>
     </b>
   );
-  if (!isDetailed) return <div className="clock">{time}</div>;
+  if (!isDetailed || !goTo) return <div className="clock">{time}</div>;
   return (
     <button
       type="button"

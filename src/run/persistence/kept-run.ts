@@ -333,8 +333,9 @@ export function startAutosave(session: OpenSession, pair: Pair | null): () => vo
       const name = names.get(first) ?? (restoredRecordOf(first) && nameOf(first));
       if (name) advance(name);
     }
-    if (done) keep(false);
-    else if (doing || (now.idle && !before.idle && timer === undefined)) {
+    // The values that a slider passes are not worth a write each.
+    if (done && !now.isSliding) keep(false);
+    else if (done || doing || (now.idle && !before.idle && timer === undefined)) {
       clearTimeout(timer);
       timer = setTimeout(() => keep(false), DRAGGING);
     }

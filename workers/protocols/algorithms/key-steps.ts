@@ -137,7 +137,7 @@ export const keySteps: FamilySteps = {
     ),
     lost_bully: say(
       'A node that hears nothing from any higher node takes them for dead, and takes over.',
-      '编号更大的节点都没有回应时，节点就当它们已宕机，自己接任。',
+      '编号更大的节点都没有回应时，节点就当它们已停机，自己接任。',
     ),
     'lost_chain-replication': say(
       'A node skips any server that it cannot reach. The client repeats a write until a tail confirms it.',
@@ -242,7 +242,7 @@ export const keySteps: FamilySteps = {
         step(
           'lost.no-route',
           '{node} cannot pass the result to the dead {to}, so n4 and n5 never get it.',
-          '{to} 已宕机，{node} 传不下去，n4 和 n5 无从得知结果。',
+          '{to} 已停机，{node} 传不下去，n4 和 n5 无从得知结果。',
         ),
       ],
     },
@@ -479,7 +479,7 @@ export const keySteps: FamilySteps = {
         handler(
           { form: 'receive-sends', node: 's1' },
           's1 skips the dead s2, and passes the next write to {to}.',
-          's1 跳过宕机的 s2，把下一次写入传给 {to}。',
+          's1 跳过停机的 s2，把下一次写入传给 {to}。',
         ),
         ownNote('confirms', 'The shorter chain confirms writes again.', '缩短后的链又能确认写入了。'),
       ],
@@ -490,7 +490,7 @@ export const keySteps: FamilySteps = {
           handler(
             { form: 'start' },
             's2 is back in the chain, without the writes that it has missed.',
-            's2 回到链上，却缺少宕机期间的写入。',
+            's2 回到链上，却缺少停机期间的写入。',
           ),
         ),
         handler(

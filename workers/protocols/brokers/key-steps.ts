@@ -74,7 +74,7 @@ export const keySteps: FamilySteps = {
       'A new member joins {group}, and a rebalance begins.',
       '新成员加入 {group}，再均衡开始。',
       'It waits for every member. One that is down, frozen or cut off holds it up until its session times out.',
-      '再均衡要等齐所有成员。只要有成员宕机、暂停或断网，就得等到它的会话超时。',
+      '再均衡要等齐所有成员。只要有成员停机、暂停或断网，就得等到它的会话超时。',
     ),
     'kafka.generation': say(
       'The rebalance of {group} goes on: every member has rejoined or timed out.',

@@ -13,7 +13,7 @@ export const sliders: FamilySliders = {
   ],
   'broker-work-queue': [
     { setting: 'publishRate', label: { en: 'Jobs', zh: '任务速率' }, from: 1, to: 10, step: 1 },
-    { setting: 'prefetch', label: { en: 'Prefetch', zh: '预取数' }, from: 1, to: 8, step: 1 },
+    { setting: 'prefetch', label: { en: 'Prefetch (0: no limit)', zh: '预取数（0 为不限）' }, from: 0, to: 8, step: 1 },
   ],
   'broker-prefetch': [
     slider('prefetch', 'Prefetch (0: no limit)', '预取数（0 为不限）', 0, 20, 1),

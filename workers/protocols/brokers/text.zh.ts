@@ -124,7 +124,7 @@ export const texts = {
   'broker.activity.lost': '退回、中断、拒收或丢失',
   'broker.warning.lost': '累计丢失 {count} 条消息',
   'broker.warning.copies-lost': '累计丢失 {messages} 条消息的 {count} 份副本',
-  'broker.warning.offline': '{count} 条只存在于宕机的节点上',
+  'broker.warning.offline': '{count} 条只存在于停机的节点上',
   'broker.warning.refused': '{count} 条消息被拒收',
   'broker.warning.returned': '{count} 条消息被退回',
   'broker.warning.abandoned': '{count} 条消息已放弃发送',
@@ -155,7 +155,7 @@ export const texts = {
   'metric.messagesStored': '代理中未处理的消息',
   'metric.messagesStored.scope': '不含重复',
   'metric.messagesStored.how': '已存储，尚未处理。',
-  'metric.messagesOffline': '只存在于宕机节点上的消息',
+  'metric.messagesOffline': '只存在于停机节点上的消息',
   'invariant.broker.accounted': '每条消息都有下落，不会无故消失',
   'invariant.broker.accounted.violated': '有消息无故消失',
   'invariant.broker.accounted.broken':

@@ -48,14 +48,14 @@ export const sliders: FamilySliders = {
     { setting: 'lose', label: { en: 'Lost segment', zh: '丢失的报文段' }, from: 1, to: 6, step: 1, hue: 3 },
     { ...distance, from: 10 * MILLISECOND },
   ],
-  'message-receipt': [slider('timeout', 'Repeated after', '重发超时', 20 * MILLISECOND, 600 * MILLISECOND)],
+  'message-receipt': [slider('timeout', 'Repeated after', '重传超时', 20 * MILLISECOND, 600 * MILLISECOND)],
   'message-socket': [
     slider('lose', 'Lost segment', '丢失第几个报文段', 1, 104, 1),
     { ...slider('initialWindow', 'Initial window', '初始窗口', 1, 40), unit: { en: 'segments', zh: '个报文段' } },
   ],
   'message-storm': [slider('hops', 'Hop limit', '跳数上限', 2, 255)],
   'message-delivery': [
-    slider('timeout', 'Repeated after', '重发超时', 20 * MILLISECOND, 400 * MILLISECOND),
+    slider('timeout', 'Repeated after', '重传超时', 20 * MILLISECOND, 400 * MILLISECOND),
     slider('rate', 'Payments', '付款速率', 5, 100),
   ],
   'message-hello': [

@@ -3,8 +3,9 @@ import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import { slider } from '../shared/scenarios/slider.ts';
 
 export const sliders: FamilySliders = {
+  // No more can be needed than there are.
   'paxos-majority': [
-    { setting: 'acceptors', label: { en: 'Acceptors', zh: '接受者总数' }, from: 3, to: 7, step: 1 },
+    { setting: 'acceptors', label: { en: 'Acceptors', zh: '接受者总数' }, from: 5, to: 7, step: 1 },
     { setting: 'quorum', label: { en: 'Needed', zh: '所需个数' }, from: 1, to: 5, step: 1 },
   ],
   'paxos-back-off': [slider('backoff', 'Random wait', '随机等待', 0, 300 * MILLISECOND, 20 * MILLISECOND)],

@@ -64,7 +64,7 @@ export const texts = {
   'system.region': '地域 {name}',
   'system.in-region': '{region} 中的 {part}',
   'system.instance': '实例 {id}',
-  'system.instance.down': '已宕机',
+  'system.instance.down': '已停机',
   'system.instance.paused': '已暂停',
   'system.round-trip': '到 {region} 往返 {time}',
   'system.zoom-in': '放大',

@@ -9,7 +9,7 @@ export const texts = {
   'spots.failure.slow': '{name} 变慢十倍',
   'spots.failure.cut': '{name} 中断',
   'spots.failure.partition': '{name} 与其他地域断开',
-  'spots.failure.region': '{name} 整体宕机',
+  'spots.failure.region': '{name} 整体停机',
   'spots.failure.errors': '{name} 持续返回错误',
   'spots.failure.deploy': '{name} 发布新版本',
   'spots.failure.burst': '{name} 的流量突增到三倍',

@@ -21,7 +21,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.import-limit': '{from} 文件超出了上限：“{name}”最多为 {maximum}。',
   'warning.model-misses': '这个模型在 {names} 上与它自己的记录相差超过 20%，请不要依赖它对这些接口的预测。',
   'warning.unanswered':
-    '对 {name} 的 {of} 次调用中，有 {count} 次失败且没有被它处理的迹象，它当时可能已宕机或无法访问。模型把这些失败均摊到整个运行过程。要预测系统正常时的表现，请改用正常时段的记录。',
+    '对 {name} 的 {of} 次调用中，有 {count} 次失败且没有被它处理的迹象，它当时可能已停机或无法访问。模型把这些失败均摊到整个运行过程。要预测系统正常时的表现，请改用正常时段的记录。',
   'warning.overloaded-recording':
     '记录中发往 {names} 的请求几乎都排过队。由此能看出吞吐量，但线程数和处理时间只是粗略的估计。要预测较低负载下的表现，请改用低负载时段的记录。',
   'warning.compared-endpoint': '{name}（记录 | 模拟）：p50 {p50}，p99 {p99}，请求数 {count}，失败数 {failed}。',

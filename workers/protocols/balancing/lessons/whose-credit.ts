@@ -29,7 +29,7 @@ export const whoseCredit: CourseLesson = {
     {
       says: {
         en: 'S1 has won twice, and a tie goes to the first: who gets the third request?',
-        zh: 'S1 已连续两次被选中，相等时取靠前的一台：第三个请求给谁？',
+        zh: 'S1 已连续两次被选中。若当前值相等时取靠前者，第三个请求给谁？',
       },
       question: {
         choices: ['S1', 'S2', 'S3'].map(picks),
@@ -51,7 +51,7 @@ export const whoseCredit: CourseLesson = {
       when: { time: 4250 * MILLISECOND },
       says: {
         en: 'S1 is five times as fast as the others: find weights with which three requests wait at S2.',
-        zh: 'S1 的速度是另外两台的五倍：找一组权重，让 S2 前有三个请求在等。',
+        zh: 'S1 的速度是另外两台的五倍：找一组权重，使 S2 有三个请求排队。',
       },
       task: {
         goal: [{ kind: 'number', node: 'S2', name: 'waiting', from: 3 }],

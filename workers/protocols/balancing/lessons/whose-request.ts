@@ -12,7 +12,7 @@ export const whoseRequest: CourseLesson = {
       view: { kind: 'turns', alone: true },
       says: {
         en: 'Round-robin shares work: the balancer {to} numbers its servers, and keeps a pointer i.',
-        zh: '轮询用来分担请求：负载均衡器 {to} 给服务器编号，并记着一个指针 i。',
+        zh: '轮询用来分担请求：负载均衡器 {to} 给服务器编号，并维护一个指针 i。',
       },
     },
     {
@@ -63,7 +63,7 @@ export const whoseRequest: CourseLesson = {
         missed: [
           {
             en: 'The balancer has not taken S2 out. It does so when S2 misses its health checks.',
-            zh: '负载均衡器没有摘除 S2。只有 S2 不回应健康检查，它才会这么做。',
+            zh: '负载均衡器没有摘除 S2。只有 S2 不应答健康检查，它才会这么做。',
           },
         ],
         allow: [

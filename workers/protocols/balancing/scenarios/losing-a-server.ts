@@ -14,7 +14,7 @@ export const losingAServer = balanceScenario({
       try: 'S3 crashes. Which moves fewer keys: a hash ring, or source hash, which divides by the number of servers?',
     },
     zh: {
-      title: '一致性哈希：一台服务器宕机',
+      title: '一致性哈希：一台服务器停机',
       watch:
         '请求的键经过哈希后决定服务器：哈希环选哈希值之后的第一台，源哈希用哈希值对服务器台数取模。S3 在 1 s 时崩溃。',
       try: 'S3 崩溃了。哈希环和对服务器数取模的源哈希，哪种迁移的键更少？',

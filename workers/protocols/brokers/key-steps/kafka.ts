@@ -76,10 +76,10 @@ export const kafkaSteps: StepDrafts = {
         'b2, which has all orders, crashes.',
         '存有全部订单的 b2 崩溃。',
         'b3 has been down for a while.',
-        'b3 此前已经宕机。',
+        'b3 此前已经停机。',
       ),
       step('action.crash', 'b1, the last in-sync replica, crashes too.', '最后一个同步副本 b1 也崩溃了。'),
-      step('action.restart', 'b3 comes back, without the orders that it has missed.', 'b3 重启，缺少宕机期间的订单。'),
+      step('action.restart', 'b3 comes back, without the orders that it has missed.', 'b3 重启，缺少停机期间的订单。'),
       inA(
         'kafka.fence',
         'No in-sync replica is left, so the partition gets no leader.',

@@ -22,14 +22,14 @@ export const noBroker: CourseLesson = {
       when: at(630 * MILLISECOND),
       says: {
         en: 'The phone is slower than the camera, so its own queue fills first.',
-        zh: '手机 phone 比摄像头 camera 慢，它自己的队列先排起来。',
+        zh: '手机 phone 处理得比摄像头 camera 发送得慢，消息先在手机的队列里积压。',
       },
     },
     {
       when: at(1430 * MILLISECOND),
       says: {
         en: 'Then TCP holds the sender back, and the queue in the camera fills too.',
-        zh: '随后 TCP 让发送方减速，摄像头里的队列也排了起来。',
+        zh: '随后 TCP 的流量控制使发送变慢，摄像头的队列也开始积压。',
       },
     },
     {

@@ -170,7 +170,7 @@ export const texts = {
   'setting.default_queue_type.quorum': '仲裁队列 quorum',
   'setting.max_message_size': '消息的最大字节数（0 为该版本的默认值）',
   'setting.vm_memory_high_watermark.absolute': '内存水位线，按消息字节数计（0 为不限）',
-  'setting.net_ticktime': '节点沉默多久即视为宕机',
+  'setting.net_ticktime': '节点沉默多久即视为停机',
   'setting.acknowledge': '既消费又发布的程序何时确认',
   'setting.acknowledge.after-confirm.short': '等 broker 收下再确认',
   'setting.acknowledge.after-publish.short': '发布后即确认',

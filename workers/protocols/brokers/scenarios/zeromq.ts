@@ -128,7 +128,7 @@ const stuck = zeromqScenario({
       try: 'REQ waits for ever for one lost answer. Does a DEALER socket get stuck too?',
     },
     zh: {
-      title: 'ZeroMQ：REQ 一直等待已宕机的服务器',
+      title: 'ZeroMQ：REQ 一直等待已停机的服务器',
       watch: '商店用 REQ 套接字轮流请求两台服务器，收到应答才能发下一个。s2 在处理请求时崩溃。',
       try: '丢了一个应答，REQ 就永远等下去。DEALER 套接字也会卡住吗？',
     },
@@ -158,7 +158,7 @@ const unstuck = zeromqScenario({
       try: 'If s2 never comes back, does s1 take over its requests?',
     },
     zh: {
-      title: 'ZeroMQ：DEALER 遇上宕机的服务器',
+      title: 'ZeroMQ：DEALER 遇上停机的服务器',
       watch: '商店用 DEALER 套接字轮流请求两台服务器，不等应答。s2 崩溃，5 s 时重启。',
       try: '如果 s2 再也不恢复，s1 会接手它的请求吗？',
     },

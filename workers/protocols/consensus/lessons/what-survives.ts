@@ -22,14 +22,14 @@ export const whatSurvives: CourseLesson = {
       when: { facts: [{ kind: 'notes', note: 'raft.append', from: 2 }] },
       says: {
         en: 'The entry reaches two followers, and we drop it on its way to the other two.',
-        zh: '两个跟随者保存了这个条目；发往另外两个的消息，我们让它丢失。',
+        zh: '两个跟随者保存了这个条目；发往另外两个跟随者的消息丢失了。',
       },
     },
     {
       when: { note: 'raft.commit', facts: [{ kind: 'number', name: 'commitIndex', from: 2 }] },
       says: {
         en: '{count} of {servers} are a majority, so the leader commits the entry and may tell the client.',
-        zh: '{servers} 台中的 {count} 台已是多数派，于是领导者提交这个条目，可以答复客户端了。',
+        zh: '{servers} 台中的 {count} 台已是多数派，于是领导者提交这个条目，可以应答客户端了。',
       },
     },
     {
@@ -66,7 +66,7 @@ export const whatSurvives: CourseLesson = {
             facts: [{ kind: 'notes', note: 'raft.vote', slots: { lastLogIndex: 2 }, from: 2 }],
           },
           {
-            says: { en: 'No, it was lost in the crash', zh: '没有，它随着崩溃丢了' },
+            says: { en: 'No, it was lost in the crash', zh: '没有，已随领导者崩溃而丢失' },
             facts: [{ kind: 'notes', note: 'raft.vote', slots: { lastLogIndex: 1 }, from: 2 }],
           },
         ],

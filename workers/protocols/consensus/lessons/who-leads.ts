@@ -86,7 +86,7 @@ export const whoLeads: CourseLesson = {
     {
       says: {
         en: 'In short: no majority, no leader. Show it for good, with at most two more crashes.',
-        zh: '小结：没有多数派就没有领导者。最多再让两台崩溃，使集群再也选不出领导者。',
+        zh: '小结：没有多数派就没有领导者。再让至多两台服务器崩溃，使集群无法选出领导者。',
       },
       do: [
         { kind: 'crash', node: 'S2' },

@@ -22,7 +22,7 @@ export const whoIsListed: CourseLesson = {
       when: { note: 'consul.found' },
       says: {
         en: 'The service on web1 fails, but the registry does not know, and hands it out to app.',
-        zh: 'web1 上的服务出了故障，注册中心却不知道，照样把它告诉来查询的 app。',
+        zh: 'web1 上的服务出了故障，注册中心尚未察觉，仍把它的地址返回给 app。',
       },
     },
     {
@@ -75,7 +75,7 @@ export const whoIsListed: CourseLesson = {
       view: { kind: 'queues', alone: true },
       says: {
         en: 'In short: a dead service stays listed until it is noticed, like web1 here, just after its failure.',
-        zh: '小结：失效的服务在被发现之前一直在列，就像这里刚出故障的 web1。',
+        zh: '小结：故障被发现之前，失效的服务仍留在注册中心里，web1 此刻就是这样。',
       },
     },
   ],

@@ -71,14 +71,14 @@ export const whoseLock: CourseLesson = {
       view: { kind: 'queues', alone: true },
       says: {
         en: 'B has crashed, and the whole line waits until its session expires.',
-        zh: 'B 崩溃了，整个队伍都得等到它的会话过期。',
+        zh: 'B 崩溃了，排在后面的程序都要等到它的会话过期。',
       },
     },
     {
       when: { note: 'zookeeper.expired' },
       says: {
         en: 'After {timeout} s of silence the session of {client} expires, and its znode will be deleted.',
-        zh: '{client} 沉默了 {timeout} s，会话过期，它的 znode 即将被删除。',
+        zh: '{timeout} s 没有收到 {client} 的心跳，会话过期，它的 znode 即将被删除。',
       },
     },
     {

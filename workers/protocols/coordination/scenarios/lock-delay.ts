@@ -14,7 +14,7 @@ export const lockDelay = registryScenario({
       try: 'db2 takes over the lock. If db1 returns and db2 is cut off, does the lock-delay prevent two holders?',
     },
     zh: {
-      title: 'Consul：持锁者宕机后的 lock-delay',
+      title: 'Consul：持锁者停机后的 lock-delay',
       watch:
         'db1 和 db2 争一把锁。8 s 时，持有者 db1 断电。其他节点判定它失效后，锁至少还要再封锁 5 s，这段时间叫 lock-delay。',
       try: 'db2 接手了锁。如果 db1 回来，db2 却被隔开，lock-delay 能避免出现两个持锁者吗？',

@@ -18,12 +18,12 @@ export const didItArrive: CourseLesson = {
       when: { note: 'patterns.handle', after: 15 * MILLISECOND },
       says: {
         en: 'It has arrived. Ann does not know that yet, so Ben sends an acknowledgement: a receipt.',
-        zh: '消息到了。Ann 还不知道，所以 Ben 发回一个“确认”，也就是回执。',
+        zh: '消息到了。Ann 还不知道，所以 Ben 发回一个“确认”。',
       },
     },
     {
       when: { note: 'patterns.acknowledged' },
-      says: { en: 'The receipt has arrived. Only now can Ann be sure.', zh: '回执到了。直到这时，Ann 才能确定。' },
+      says: { en: 'The receipt has arrived. Only now can Ann be sure.', zh: '确认到了。直到这时，Ann 才知道消息已经送达。' },
     },
     {
       when: { note: 'patterns.send', after: 20 * MILLISECOND },
@@ -34,7 +34,7 @@ export const didItArrive: CourseLesson = {
         missed: [
           {
             en: 'Ann does not send this message again. She does so only if no receipt comes for it.',
-            zh: 'Ann 没有重发这条消息。收不到它的回执，她才会重发。',
+            zh: 'Ann 没有重传这条消息。收不到它的确认，她才会重传。',
           },
         ],
         allow: [{ kind: 'action', action: 'drop', max: 1 }],
@@ -44,7 +44,7 @@ export const didItArrive: CourseLesson = {
       when: { note: 'patterns.again', after: 20 * MILLISECOND },
       says: {
         en: 'The message was lost. No receipt has come for {waited} ms, so {node} sends it again: a retry.',
-        zh: '消息丢了。{waited} ms 内没有等到回执，{node} 就再发一次，这叫“重试”。',
+        zh: '消息丢了。{waited} ms 内没有等到确认，{node} 就再发一次，这叫“重传”。',
       },
     },
     {
@@ -69,7 +69,7 @@ export const didItArrive: CourseLesson = {
       when: { note: 'patterns.again', after: 20 * MILLISECOND },
       says: {
         en: 'The receipt was lost. To {node} that looks just as before, so the message goes out once more. What does Ben do with it?',
-        zh: '回执丢了。在 {node} 看来，这和刚才没有区别，于是消息又发了一次。Ben 会怎么处理？',
+        zh: '确认丢了。在 {node} 看来，这和刚才没有区别，于是消息又发了一次。Ben 会怎么处理？',
       },
       question: {
         choices: [
@@ -92,14 +92,14 @@ export const didItArrive: CourseLesson = {
     {
       says: {
         en: '{node} discards the duplicate, but acknowledges it: otherwise Ann would send it yet again.',
-        zh: '{node} 丢掉重复的消息，但仍然发回执，否则 Ann 还会再发。',
+        zh: '{node} 丢掉重复的消息，但仍然发确认，否则 Ann 还会再发。',
       },
     },
     {
       when: { note: 'patterns.acknowledged' },
       says: {
         en: 'In short: retries, with duplicates discarded, handle a message exactly once if any copy arrives.',
-        zh: '小结：重传加上去重，只要有一份副本到达，消息就恰好处理一次。',
+        zh: '小结：重传加上去重，只要有一份副本到达，消息就恰好被处理一次。',
       },
     },
   ],

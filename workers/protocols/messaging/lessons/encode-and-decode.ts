@@ -12,7 +12,7 @@ export const encodeAndDecode: CourseLesson = {
       view: { kind: 'bytes', id: 'sent', alone: true },
       says: {
         en: 'Messages carry data such as this record, but a link carries only bytes.',
-        zh: '消息要传送的是这样的记录，可链路只能传字节。',
+        zh: '消息里装的是这样一条记录，但链路上只能传输字节。',
       },
     },
     {
@@ -57,7 +57,7 @@ export const encodeAndDecode: CourseLesson = {
         reveal: { note: 'patterns.send', after: 10 * MILLISECOND },
         explains: {
           en: 'One byte stands for each name, so both sides need the same schema.',
-          zh: '每个字段名只用一个字节的编号代替，所以双方必须事先约定格式。',
+          zh: '字段名换成了一个字节的编号，所以双方必须事先约定消息结构。',
         },
       },
     },

@@ -14,7 +14,7 @@ export const howLong: CourseLesson = {
       view: { kind: 'timing', nodes: ['A', 'R1'], alone: true },
       says: {
         en: 'Delay begins with transmission: the bits enter the link one by one.',
-        zh: '时延的第一部分是发送时延：比特要一个一个地进入链路。',
+        zh: '总时延的第一部分是发送时延：比特要一个一个地进入链路。',
       },
     },
     {
@@ -28,7 +28,7 @@ export const howLong: CourseLesson = {
       when: { note: 'store-and-forward.forward' },
       says: {
         en: 'More bandwidth shortens only the blue part: can you get below 10 ms?',
-        zh: '增大带宽只能缩短蓝色部分：能把时延降到 10 ms 以下吗？',
+        zh: '增大带宽只能缩短蓝色部分：能把总时延降到 10 ms 以下吗？',
       },
     },
     {

@@ -30,7 +30,7 @@ export const howMuchArrives: CourseLesson = {
       view: { kind: 'throughput', mark: 'reliability', alone: true },
       says: {
         en: 'Beside it, C sends an unacknowledged message again, up to twice: what share will arrive?',
-        zh: '旁边的 C 收不到确认就重传，最多两次：它送达的比例会是多少？',
+        zh: '另一个发送方 C 收不到确认就重传，最多两次：送达的比例会是多少？',
       },
       question: {
         choices: [

@@ -13,7 +13,7 @@ export const inLayers: CourseLesson = {
       view: timing,
       says: {
         en: 'HTTP runs over TCP, which first opens a connection: one round trip.',
-        zh: 'HTTP 运行在 TCP 之上，TCP 先要用一个往返建立连接。',
+        zh: 'HTTP 运行在 TCP 之上，TCP 建立连接先要花一个往返时间。',
       },
     },
     {
@@ -36,7 +36,7 @@ export const inLayers: CourseLesson = {
       view: timing,
       says: {
         en: 'Segment 2 of the response is lost, and 3 has arrived: when does the program get 3?',
-        zh: '响应的报文段 2 丢了，报文段 3 已经到达：应用程序何时能读到 3？',
+        zh: '响应的报文段 2 丢了，报文段 3 已经到达：应用程序何时能读到报文段 3？',
       },
       question: {
         choices: [
@@ -61,7 +61,7 @@ export const inLayers: CourseLesson = {
       when: { note: 'http.complete' },
       says: {
         en: 'HTTP and gRPC never see the loss, only a later answer.',
-        zh: 'HTTP 和 gRPC 察觉不到丢包，只是应答来得晚了。',
+        zh: 'HTTP 和 gRPC 察觉不到丢包，只是响应来得晚了。',
       },
     },
     {

@@ -80,7 +80,7 @@ export const lostSegment: CourseLesson = {
       when: { note: 'tcp.closed', slots: { node: 'S' } },
       says: {
         en: 'In short: duplicate ACKs reveal a loss in one round trip; without them, only the slow timeout does.',
-        zh: '小结：重复确认一个往返就能暴露丢包；没有它，就只能等慢得多的超时。',
+        zh: '小结：靠重复确认，约一个往返时间就能发现丢包；否则只能等待超时，要慢得多。',
       },
     },
   ],

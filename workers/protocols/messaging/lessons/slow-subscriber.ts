@@ -46,7 +46,7 @@ export const slowSubscriber: CourseLesson = {
         reveal: { note: 'patterns.send', after: 3 * MILLISECOND },
         explains: {
           en: 'The slowest subscriber sets the pace for everybody: that is back pressure.',
-          zh: '最慢的订阅者决定了所有人的速度，这叫作“背压”。',
+          zh: '整体速度取决于最慢的订阅者，这叫作“背压”。',
         },
       },
     },

@@ -65,7 +65,7 @@ export const whoGetsIt: CourseLesson = {
       when: at(370 * MILLISECOND),
       says: {
         en: 'They pay off when a link is cut: X gets the next message from a neighbour.',
-        zh: '链路一断，它们就有用了：X 从邻居那里收到了下一条消息。',
+        zh: '链路断开时，多余的副本就派上了用场：X 仍能从邻居收到消息。',
       },
     },
     {

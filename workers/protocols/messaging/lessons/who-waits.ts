@@ -30,7 +30,7 @@ export const whoWaits: CourseLesson = {
       view: view({ mark: 'P' }),
       says: {
         en: 'Three of four subscribers are quick: how many must be done before the publisher goes on?',
-        zh: '四个订阅者里有三个很快：要几个处理完，发布者才能继续？',
+        zh: '四个订阅者中有三个处理得很快：发布者要等几个处理完才能继续？',
       },
       question: {
         choices: [
@@ -63,14 +63,14 @@ export const whoWaits: CourseLesson = {
       view: view(),
       says: {
         en: 'In each pattern, a sender that waits is as slow as its slowest receiver.',
-        zh: '只要发送方等待，它就和最慢的接收方一样慢。',
+        zh: '只要发送方必须等待，它的速度就取决于最慢的接收方。',
       },
     },
     {
       when: at(810 * MILLISECOND),
       says: {
         en: 'Now they send asynchronously: no sender waits, but messages do.',
-        zh: '改成异步通信：发送方不再等待，轮到消息排队了。',
+        zh: '改用异步通信后，发送方不再等待，消息在队列中排队。',
       },
     },
     {
@@ -85,7 +85,7 @@ export const whoWaits: CourseLesson = {
       when: at(3030 * MILLISECOND),
       says: {
         en: 'Does a longer queue help for good, or only a faster subscriber?',
-        zh: '拖动滑块：加长队列能根治吗，还是只能让订阅者变快？',
+        zh: '拖动滑块：加长队列能解决问题吗？还是必须加快订阅者？',
       },
     },
   ],

@@ -4,7 +4,7 @@ import type { Config } from './state.ts';
 
 const receiverDown: ConditionKind = {
   name: 'down',
-  text: { en: 'down, and gets nothing', zh: '已宕机，收不到任何消息' },
+  text: { en: 'down, and gets nothing', zh: '已停机，收不到任何消息' },
   label: { en: 'gets nothing', zh: '收不到消息' },
   settings: [],
 };

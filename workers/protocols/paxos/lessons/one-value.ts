@@ -41,7 +41,7 @@ export const oneValue: CourseLesson = {
         missed: [
           {
             en: 'S2 starts no ballot. It starts one only if it is running and has not heard which value is chosen.',
-            zh: 'S2 没有发起提案。它还在运行，又不知道选定了哪个值，才会发起。',
+            zh: 'S2 没有发起新的一轮。它还在运行，又不知道选定了哪个值，才会发起。',
           },
         ],
         allow: [{ kind: 'action', action: 'crash', max: 1 }],
@@ -61,7 +61,7 @@ export const oneValue: CourseLesson = {
         reveal: { note: 'paxos.chosen' },
         explains: {
           en: 'The promises report {value}, and a proposer must take over the newest reported value.',
-          zh: '承诺里报告了 {value}，而提议者必须沿用报告中最新的值。',
+          zh: '承诺里报告了 {value}，而提议者必须沿用其中轮次最高的值。',
         },
       },
     },

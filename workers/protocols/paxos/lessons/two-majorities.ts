@@ -15,7 +15,7 @@ export const twoMajorities: CourseLesson = {
       view: { kind: 'majorities', alone: true },
       says: {
         en: 'In Paxos, the proposer P1 first has a majority promise to ignore all lower ballots.',
-        zh: '在 Paxos 中，提议者 P1 先请多数派承诺：不再理会更低的轮次。',
+        zh: '在 Paxos 中，提议者 P1 先请多数派承诺：不再接受轮次更低的提案。',
       },
     },
     {
@@ -39,7 +39,7 @@ export const twoMajorities: CourseLesson = {
         reveal: at(275),
         explains: {
           en: 'S3 reports X with its promise, and a proposer must take over the newest reported value.',
-          zh: 'S3 在承诺里报告了 X，而提议者必须沿用报告中最新的值。',
+          zh: 'S3 在承诺里报告了 X，而提议者必须沿用其中轮次最高的值。',
         },
       },
     },
@@ -71,7 +71,7 @@ export const twoMajorities: CourseLesson = {
     {
       says: {
         en: 'In short: a chosen value stays only while any two groups must share an acceptor.',
-        zh: '小结：只有任意两组都必有共同的接受者，选定的值才不会变。',
+        zh: '小结：只有任意两组接受者必定相交，选定的值才不会改变。',
       },
     },
   ],

@@ -11,7 +11,7 @@ export const shortestPaths: CourseLesson = {
       when: { note: 'dijkstra.initialise' },
       says: {
         en: 'Dijkstra’s algorithm finds the cheapest paths from u, and d is the best cost known so far.',
-        zh: 'Dijkstra 算法求从 u 出发的最短路径，d 是目前已知的最小代价。',
+        zh: 'Dijkstra 算法求从 u 出发的最短路径，d 是目前已知的最短距离。',
       },
     },
     {
@@ -43,7 +43,7 @@ export const shortestPaths: CourseLesson = {
       when: { note: 'dijkstra.improve' },
       says: {
         en: 'Via {via}, {to} costs {distanceVia} + {cost} = {distance}, less than {was}: this is called relaxing a link.',
-        zh: '经过 {via} 到 {to} 的代价是 {distanceVia} + {cost} = {distance}，小于 {was}，于是更新：这叫“松弛”。',
+        zh: '经过 {via} 到 {to} 的距离是 {distanceVia} + {cost} = {distance}，小于 {was}，于是更新：这叫“松弛”。',
       },
     },
     {
@@ -57,7 +57,7 @@ export const shortestPaths: CourseLesson = {
     {
       says: {
         en: 'Cut one link so that the shortest path from u to z costs exactly 7.',
-        zh: '切断一条链路，让 u 到 z 的最短路径代价正好是 7。',
+        zh: '切断一条链路，让 u 到 z 的最短距离正好是 7。',
       },
       do: [{ kind: 'cut', link: 'x-y' }],
       task: {
@@ -65,7 +65,7 @@ export const shortestPaths: CourseLesson = {
         missed: [
           {
             en: 'Once Dijkstra has run again (play on to see it), the path to z will not cost 7. Try another link, and add up the cheapest way around it.',
-            zh: '等 Dijkstra 重新算完（继续播放就能看到），到 z 的代价不会是 7。换一条链路，算算绕开它最少要多少代价。',
+            zh: '等 Dijkstra 重新算完（继续播放就能看到），到 z 的距离不会是 7。换一条链路，算算绕开它之后的最短距离。',
           },
         ],
         allow: [{ kind: 'action', action: 'cut', max: 1 }],

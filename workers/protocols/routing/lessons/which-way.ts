@@ -30,7 +30,7 @@ export const whichWay: CourseLesson = {
       when: { note: 'probe.received' },
       says: {
         en: 'All maps agree, so each router on the way picks the same path, and B gets the message.',
-        zh: '各台的拓扑图一致，沿途选的就是同一条路，B 收到了消息。',
+        zh: '各路由器的拓扑图一致，选出的路径也一致，消息顺利到达 B。',
       },
     },
     {
@@ -79,7 +79,7 @@ export const whichWay: CourseLesson = {
       view: { kind: 'maps', mark: 'B' },
       says: {
         en: 'The news has reached every map, but this message is lost on the old route.',
-        zh: '通告已传到每张拓扑图，这条消息却丢在了旧路由上。',
+        zh: '各路由器都已更新拓扑图，但这条消息仍按旧路由转发，因而丢失。',
       },
     },
     {

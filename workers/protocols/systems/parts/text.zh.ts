@@ -145,7 +145,7 @@ export const texts = {
   'system.setting.replication': '复制方式',
   'system.setting.readFrom': '读取来源',
   'system.setting.breakerRate': '熔断的失败率阈值',
-  'system.setting.poolWaits': '服务器宕机时在连接池中等待',
+  'system.setting.poolWaits': '服务器停机时在连接池中等待',
   'system.setting.restartedBy': '由谁重启',
   'system.setting.probe': '探针调用的接口（/：第一个）',
   'system.setting.hashing': '键的哈希方式',

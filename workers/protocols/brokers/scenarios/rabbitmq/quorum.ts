@@ -16,7 +16,7 @@ export const quorumQueue = clusterScenario({
     zh: {
       title: 'RabbitMQ：仲裁队列失去领导者',
       watch: '三个节点各有一份队列副本。领导者 b1 崩溃后，另一个节点接手，已确认的消息一条不少。',
-      try: 'b1 已经宕机。如果 b2 也崩溃，队列还能用吗？',
+      try: 'b1 已经停机。如果 b2 也崩溃，队列还能用吗？',
     },
   },
   suggestion: {
