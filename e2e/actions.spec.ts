@@ -49,7 +49,7 @@ async function isRecorded(page: Page, sentence: RegExp, action: string): Promise
   await button(page, `Undo: ${action}`).click();
   await settle(page);
   await expect(caption(page)).not.toContainText(sentence);
-  await expect(button(page, 'Undo')).toBeDisabled();
+  await expect(button(page, /^Undo: /)).toHaveCount(0);
   await button(page, `Redo: ${action}`).click();
   await settle(page);
   await expect(caption(page)).toContainText(sentence);
@@ -58,7 +58,7 @@ async function isRecorded(page: Page, sentence: RegExp, action: string): Promise
 async function isUndone(page: Page): Promise<void> {
   await page.keyboard.press('Control+z');
   await settle(page);
-  await expect(button(page, 'Undo')).toBeDisabled();
+  await expect(button(page, /^Undo: /)).toHaveCount(0);
 }
 
 /** The packet's glyph is on a canvas: the button that stands for it is there when it is pointed at. */
@@ -202,7 +202,7 @@ test('the network is parted by a stroke, or by choosing nodes', async ({ page })
     await page.mouse.up();
     await settle(page);
     await expect(cutLinks(page)).toHaveCount(0);
-    await expect(button(page, 'Undo')).toBeDisabled();
+    await expect(button(page, /^Undo: /)).toHaveCount(0);
     await takeTool(page, 'Select and move');
   });
 
@@ -250,7 +250,7 @@ test('a packet on its link is acted on by hand, by its menu and by keys', async 
     const at = await placeOfProbe(page);
     await drag(page, at, { x: at.x + 8, y: at.y + 8 });
     await settle(page);
-    await expect(button(page, 'Undo')).toBeDisabled();
+    await expect(button(page, /^Undo: /)).toHaveCount(0);
     await drag(page, at, { x: at.x + 60, y: at.y - 60 });
     await expect(caption(page)).toContainText('You dropped “Probe” (packet');
     await isUndone(page);
@@ -284,7 +284,7 @@ test('a packet on its link is acted on by hand, by its menu and by keys', async 
       await expect(events.locator('[aria-current="step"]')).toContainText(sentence);
       await button(page, action).click();
       await settle(page);
-      await expect(button(page, 'Undo')).toBeDisabled();
+      await expect(button(page, /^Undo: /)).toHaveCount(0);
       // Taken back, the probe is where it was.
       await placeOfProbe(page);
     }

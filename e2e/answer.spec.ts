@@ -230,7 +230,7 @@ test('the button beside another branch shows that branch beside this one', async
 
 test('a finite job shows its outcome and figures of its own, and no state', async ({ page }) => {
   await openScenario(page, 'commit-two-phase');
-  const tiles = page.getByRole('region', { name: 'Live metrics' }).getByRole('button');
+  const tiles = page.getByRole('region', { name: 'Live metrics' }).locator('[data-figure]');
   await expect(tiles.first()).toHaveText(/^Outcome\s*not agreed/);
   await goTo(page, '1 s');
   await expect(tiles).toHaveText([/^Outcome\s*commit/i, /\d\s*ms/, /messages.*\d/is]);

@@ -237,7 +237,7 @@ test('single keys can be turned off, and then only their buttons act', async ({ 
   await page.keyboard.press('k');
   await page.keyboard.press('s');
   await expect(page.getByRole('tab', { name: /^Events/ })).toBeHidden();
-  await expect(button(page, 'Undo')).toBeDisabled();
+  await expect(button(page, /^Undo: /)).toHaveCount(0);
   await press(page, 'Tab', button(page, 'Step forward'));
   await page.keyboard.press('Enter');
   await standsAt(page, event + 1);

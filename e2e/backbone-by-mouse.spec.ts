@@ -49,7 +49,7 @@ test('dragging a router moves it on the sheet and leaves the run as it is', asyn
   expect(await now(page)).toEqual(before);
   expect(await digests(page)).toEqual(digest);
   await button(page, /^Undo.*Move DNVR/).click();
-  await expect(button(page, 'Undo')).toBeDisabled();
+  await expect(button(page, /^Undo: /)).toHaveCount(0);
 });
 
 test('the wheel zooms about the pointer, and after Fit Space and a drag pan from the fitted picture', async ({

@@ -106,7 +106,7 @@ test.describe('in one run', () => {
       await expect(panel.getByRole('alert')).toContainText('is many; a number is expected');
       await weight.press('Escape');
       await expect(weight).toHaveValue('1');
-      await expect(button(page, 'Undo')).toBeDisabled();
+      await expect(button(page, /^Undo: /)).toHaveCount(0);
       await weight.fill('5');
       await weight.press('Enter');
       await expect(caption(page)).toContainText('You set the weight of S1 to 5.');

@@ -46,7 +46,7 @@ test('a followed request stays the current action, and a click on a later one sh
 
 test('the delay leads to its slowest request, and to the queue in which that has waited', async ({ page }) => {
   await openScenario(page, 'system-connection-pool', '8 s');
-  await button(page, /^Delay p99/).click();
+  await page.locator('[data-figure]', { hasText: /^Delay p99/ }).click();
   await button(page, 'Follow the slowest').click();
   await expect(answerCard(page)).toContainText(/in the queue at db/, WORK);
   await expect(answerCard(page)).toContainText(/What happens to the slowest one of .+ to .+\?/);
@@ -61,7 +61,7 @@ test('the delay leads to its slowest request, and to the queue in which that has
 
 test('the reliability leads to a confirmed write that was lost', async ({ page }) => {
   await openScenario(page, 'application-lost-write', '4 s');
-  await button(page, /^Reliability/).click();
+  await page.locator('[data-figure]', { hasText: /^Reliability/ }).click();
   await button(page, 'Follow a lost write').click();
   await expect(answerCard(page)).toContainText('Lost, although it was confirmed', WORK);
 });

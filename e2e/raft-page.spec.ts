@@ -96,7 +96,7 @@ test(
       await button(page, /^Undo: Cut 6 links/).click();
       await settle(page);
       await expect(cutLinks(page)).toHaveCount(0);
-      await expect(button(page, 'Undo')).toBeDisabled();
+      await expect(button(page, /^Undo: /)).toHaveCount(0);
     });
   },
 );
@@ -113,7 +113,7 @@ test('a line that Esc ends cuts nothing', async ({ page }) => {
   await page.mouse.up();
   await expect(page.getByText('Cuts 6 links so far')).toBeHidden();
   await expect(cutLinks(page)).toHaveCount(0);
-  await expect(button(page, 'Undo')).toBeDisabled();
+  await expect(button(page, /^Undo: /)).toHaveCount(0);
 });
 
 test('by keyboard: ⇧P splits, steps go on and back, H on a cut link and undo heal', async ({ page }) => {
@@ -193,7 +193,7 @@ test('a message in the hand is held while time goes on, and late by as much when
   await settle(page);
   await button(page, /^Undo: /).click();
   await settle(page);
-  await expect(button(page, 'Undo')).toBeDisabled();
+  await expect(button(page, /^Undo: /)).toHaveCount(0);
 });
 
 test('a message pulled off its link is lost', async ({ page }) => {

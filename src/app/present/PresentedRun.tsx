@@ -61,7 +61,12 @@ function Sentence({ session, subject, outcome }: SentenceProps): ReactNode {
     ({ event, time }) => event <= 0 || (time > 0 && time <= scenario.opening.time),
   );
   if (typeof subject === 'object') return <KeyStepSentence session={session} step={subject} />;
-  const written = (words: string): ReactNode => (<><SettingsUnlikeText session={session} />{keepUnits(words)}</>);
+  const written = (words: string): ReactNode => (
+    <>
+      <SettingsUnlikeText session={session} />
+      {keepUnits(words)}
+    </>
+  );
   if (subject === 'question') return written(question);
   if (subject === 'answer') return <OutcomeSentence session={session} outcome={outcome} />;
   // The cards of a system show no single events.

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useLanguage } from '../../base/i18n/text.ts';
+import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import { showsDetails } from '../../run/state/details.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useIsPseudocodeOpen } from '../../panels/pseudocode/visibility.ts';
@@ -66,5 +67,6 @@ function Inspector({ session }: Props): ReactNode {
 }
 
 function Drawer({ session }: Props): ReactNode {
-  return showsDetails(session.store.getState()) ? <div className="drawer" /> : null;
+  const state = session.store.getState();
+  return (useMedia(PHONE) && !state.calm) || showsDetails(state) ? <div className="drawer" /> : null;
 }

@@ -30,7 +30,13 @@ export function Opening({ session, reading, close }: Props): ReactNode {
 }
 
 /** Stands before an author's text, and names the settings for which that was not written. */
-export function SettingsUnlikeText({ session, isAsked = false }: { readonly session: Session; readonly isAsked?: boolean }): ReactNode {
+export function SettingsUnlikeText({
+  session,
+  isAsked = false,
+}: {
+  readonly session: Session;
+  readonly isAsked?: boolean;
+}): ReactNode {
   const source = use(CompareContext).session?.source;
   // The comparison loads every built-in definition, which a scenario that was just opened by its id does not need.
   const isUntouched =

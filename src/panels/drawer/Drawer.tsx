@@ -14,15 +14,13 @@ const PhonePanel = lazyComponent(panels, 'PhonePanel', empty);
 export const StageTable = lazyComponent(() => import('./StageTables.tsx'), 'StageTables');
 
 /**
- * The drawer below the caption: events, packets, branches, checks, metrics. On a phone it also holds the
- * inspector, so a selection opens it.
+ * The drawer below the caption: events, packets, branches, checks, metrics. On a phone it is always there, below
+ * the answer and with the inspector as a tab, except in calm mode.
  */
 export function Drawer({ session }: { readonly session: Session }): ReactNode {
   const phone = useMedia(PHONE);
   const isOpen = useStore(session.store, showsDetails);
-  const inspects = useStore(session.store, ({ selection, asksOnly, asked }) =>
-    Boolean(asked ?? (!asksOnly && selection)),
-  );
-  if (phone) return isOpen || inspects ? <PhonePanel session={session} /> : null;
-  return isOpen ? <DesktopDrawer session={session} /> : null;
+  const calm = useStore(session.store, (state) => state.calm);
+  if ((calm || !phone) && !isOpen) return null;
+  return phone ? <PhonePanel session={session} /> : <DesktopDrawer session={session} />;
 }

@@ -70,12 +70,16 @@ type CellProps = {
   readonly children: ReactNode;
 };
 
-/** A figure leads to its chart only while the drawer is open. */
+/** A click leads to the figure's chart. The keyboard gets there by "Details", and so has no stops here before. */
 function Cell({ session: { store }, id, state, title, children }: CellProps): ReactNode {
   const isDetailed = useStore(store, showsDetails);
   const props = { 'data-figure': id, 'data-state': state, title, children };
   const open = (): void => store.setState({ drawer: 'metrics', figure: { id } });
-  return isDetailed ? <button type="button" onClick={open} {...props} /> : <div {...props} />;
+  return isDetailed ? (
+    <button type="button" onClick={open} {...props} />
+  ) : (
+    <div role="presentation" onClick={open} {...props} />
+  );
 }
 
 function State({ run }: { readonly run: RunHeadline }): ReactNode {

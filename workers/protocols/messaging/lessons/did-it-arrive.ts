@@ -23,7 +23,10 @@ export const didItArrive: CourseLesson = {
     },
     {
       when: { note: 'patterns.acknowledged' },
-      says: { en: 'The receipt has arrived. Only now can Ann be sure.', zh: '确认到了。直到这时，Ann 才知道消息已经送达。' },
+      says: {
+        en: 'The receipt has arrived. Only now can Ann be sure.',
+        zh: '确认到了。直到这时，Ann 才知道消息已经送达。',
+      },
     },
     {
       when: { note: 'patterns.send', after: 20 * MILLISECOND },
