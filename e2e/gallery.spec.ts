@@ -30,6 +30,8 @@ for (const { name, scenarios } of kinds) {
       await expect(
         network(page)
           .getByRole('button', { name: /^Link / })
+          // A view that draws the nodes itself takes the network's place.
+          .or(page.locator('.stageview.mainview'))
           .first(),
       ).toBeAttached();
       await expect(button(page, 'Play')).toBeVisible();
