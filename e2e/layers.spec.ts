@@ -54,7 +54,6 @@ test('a legend names what has no label on the stage, and the rest when it is ask
   await stepUntil(page, /sent its periodic heartbeat/, () => button(page, 'Step forward').click());
   await expect(entries.filter({ hasText: 'Heartbeat' })).toBeHidden();
   await expect(entries.filter({ hasText: 'Vote request' })).toBeHidden();
-  await showDetails(page);
   await legend.getByRole('button', { name: 'all symbols' }).click();
   await expect(entries.filter({ hasText: 'Vote request' })).toBeVisible();
 });
@@ -84,7 +83,9 @@ test('the legend lists only what is drawn: no message inside a segment, and none
 test('the clock shows a total of steps only for a run that has an end', async ({ page }) => {
   const steps = button(page, 'Go to').locator('.only-desk');
   await openScenario(page, 'raft-election', '4');
+  await showDetails(page);
   await expect(steps).toHaveText('step 4');
   await openScenario(page, 'algorithm-flooding', '4');
+  await showDetails(page);
   await expect(steps).toHaveText(/step \d+ of \d+$/);
 });

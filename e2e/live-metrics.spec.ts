@@ -13,9 +13,9 @@ for (const [width, height] of [
     await openScenario(page, 'routing-abilene', '10s');
     const strip = page.getByRole('region', { name: 'Live metrics' });
     await expect(strip).toBeInViewport({ ratio: 1 });
-    await expect(strip.getByRole('button', { name: /^Delay/ })).toContainText('29.2');
-    await expect(strip.getByRole('button', { name: /^Reliability/ })).toContainText('100%');
-    await strip.getByRole('button', { name: /^Throughput/ }).click();
+    await expect(strip.locator('[data-figure]', { hasText: /^Delay/ })).toContainText('29.2');
+    await expect(strip.locator('[data-figure]', { hasText: /^Reliability/ })).toContainText('100%');
+    await strip.locator('[data-figure]', { hasText: /^Throughput/ }).click();
     const metrics = page.getByRole('region', { name: 'Metrics', exact: true });
     await expect(metrics.getByRole('figure').filter({ hasText: 'Throughput' })).toBeInViewport();
     await expect(metrics).toContainText(/\d+ ÷ [\d.]+ s = [\d.]+ packets\/s/);
@@ -28,7 +28,7 @@ test(
   async ({ page }) => {
     await openScenario(page, 'routing-two-cuts', '20s');
     const strip = page.getByRole('region', { name: 'Live metrics' });
-    const [state, reliability] = [/^State/, /^Reliability/].map((name) => strip.getByRole('button', { name }));
+    const [state, reliability] = [/^State/, /^Reliability/].map((name) => strip.locator('[data-figure]', { hasText: name }));
     await expect(state!).toContainText(/(\d+) of \1 failed/);
     await expect(reliability!).toContainText(/Reliability\s*0%/);
     await expect(reliability!).toHaveAttribute('title', /last 1\ss/);
@@ -44,7 +44,7 @@ test('both ends of an outage are lines of what happened', async ({ page }) => {
   await openScenario(page, 'routing-two-cuts', '40s');
   await page
     .getByRole('region', { name: 'Live metrics' })
-    .getByRole('button', { name: /^State/ })
+    .locator('[data-figure=state]')
     .click();
   const metrics = page.getByRole('region', { name: 'Metrics', exact: true });
   await expect(metrics).toContainText('The outage ends after 24.2 s');

@@ -19,7 +19,7 @@ export const texts = {
   'headline.throughput.definition': 'The work that is done per second.',
   'headline.throughput.formula': 'Since the start: {done} ÷ {seconds} s = {rate}',
   'headline.reliability': 'Reliability',
-  'headline.packets-delivered': 'Packets delivered',
+  'headline.packets-delivered': 'Delivered',
   'headline.reliability.definition':
     'The share that is done. The rest has failed, is overdue, or is delayed in a long queue.',
   'headline.reliability.formula': 'Since the start: {done} done ÷ ({done} + {failed} failed + {overdue}) = {percent}',
