@@ -180,7 +180,7 @@ test('side by side, a changed setting keeps the faults of both runs, and gets it
   await runAnew(page, dialog);
   await expect(answerCard(page)).toContainText('queue length at a receiver 8 → 20', WORK);
   await expect(answerCard(page)).toContainText('The run starts again, with this change.', WORK);
-  await expect(answerCard(page).getByRole('row', { name: /^Deliveries failed/ })).toContainText(/66\D+54/, WORK);
+  await expect(answerCard(page)).toContainText(/54 of 101 deliveries to print\D+66/, WORK);
   await goTo(page, '1 s');
   await expect(page.getByRole('button', { name: /^mail, .*down/ })).toHaveCount(2);
   await reload(page);

@@ -25,7 +25,7 @@ import './views.css';
 /** The least height of Present's picture for a network with a view that needs height (px). */
 const PRESENTED_HEIGHT_MIN = 220;
 /** The least height of a phone's stage for a network above a view (px). */
-const SHARED_HEIGHT_MIN = 350;
+const SHARED_HEIGHT_MIN = 380;
 const TALL_SHARED_HEIGHT_MIN = 460;
 
 const leastHeight = ({ isTall }: { readonly isTall?: true }): number =>
