@@ -6,6 +6,7 @@ import { MILLISECOND } from '../core/model/time.ts';
 import type { JsonObject } from '../core/util/json.ts';
 import { at, metric, notes, run, type Run } from '../dev/testing/run.ts';
 import { applySettings } from '../io/scenarios/settings.ts';
+import { paxosWarnings } from './paxos/paxos/warnings.ts';
 import { builtinScenarios, registry } from './registry.ts';
 
 function runOf(id: string, milliseconds: number, set: JsonObject = {}, done: AddressedIntervention[] = []): Run {
@@ -35,6 +36,12 @@ describe('two majorities', () => {
       Math.max(0, 2 * size - acceptors),
     );
     expect(conflict !== undefined).toBe(2 * size <= acceptors);
+  });
+
+  test('a quorum of more than there are is warned of', () => {
+    const majority = builtinScenarios.find(({ id }) => id === 'paxos-majority')!;
+    const warningsAt = (quorum: number) => paxosWarnings(applySettings(majority, { set: { quorum } }, registry));
+    expect([5, 6].map((quorum) => warningsAt(quorum).map(({ key }) => key))).toEqual([[], ['warning.paxos-quorum']]);
   });
 
   test('a thrifty proposer asks all acceptors once one of its own is down', () => {
@@ -127,9 +134,17 @@ test('ZooKeeper’s clients stand in the order of their arrival, and each watche
   expect(items.slice(1).map(({ watches }) => watches)).toEqual(items.slice(0, -1).map(({ id }) => [id]));
 });
 
+test('Consul’s check finds the failed service, and the probes of the others find the dead machine', () => {
+  const reasons = shownIn(runOf('coordination-service-gone', 30_000), 'queues').rows.filter(({ isReason }) => isReason);
+  expect(reasons.map(({ items }) => items.map(({ look }) => look))).toEqual([
+    ['failed', 'open', 'pale'],
+    ['pale', 'failed', 'pale'],
+  ]);
+});
+
 test('Consul lists a failed service until its next check', () => {
   const web1At = (milliseconds: number) =>
-    shownIn(runOf('coordination-service-gone', milliseconds), 'queues').rows.map(
+    shownIn(runOf('coordination-service-gone', milliseconds), 'queues').rows.filter(({ isReason }) => !isReason).map(
       ({ items }) => items.find(({ text }) => text === 'web1')?.look,
     );
   expect([2900, 4000, 6500].map(web1At)).toEqual([

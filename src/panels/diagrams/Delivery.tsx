@@ -238,9 +238,10 @@ function Queue({
   width,
 }: Point & { readonly queue: MessageQueue; readonly width: number }) {
   const text = useText();
-  const slots = Math.min(room || Infinity, Math.floor(width / 20));
+  const slots = room > 0 && room <= width / 10 ? room : Math.floor(width / 20);
   const pitch = (width - 8) / slots;
-  // Where the places are too few, the tiles show the share that is taken.
+  // Where the places are too few, the tiles join into a bar of the share that is taken, so that nobody counts them.
+  const [gap, corner] = room > slots ? [-0.5, 0] : [2, Math.min(6, pitch / 4)];
   const tilesOf = (count: number) => Math.min(slots, room > slots ? Math.ceil((slots * count) / room) : count);
   const [left, taken] = length === 0 ? [0, 0] : [tilesOf(reserved), tilesOf(reserved + length)];
   const lookAt = (at: number) => (at < left ? 'is-left' : at < taken ? 'is-solid' : 'is-free');
@@ -260,7 +261,7 @@ function Queue({
       />
       {Array.from({ length: slots }, (_, at) => (
         <g key={at} className={`tile k-orange ${lookAt(at)}`}>
-          <rect x={x + width - 3 - (at + 1) * pitch} y={y - 18} width={pitch - 2} height={36} rx={6} />
+          <rect x={x + width - 3 - (at + 1) * pitch} y={y - 18} width={pitch - gap} height={36} rx={corner} />
           {at < taken && room <= slots && pitch >= 28 ? (
             <Label
               x={x + width - 4 - (at + 0.5) * pitch}
@@ -272,6 +273,9 @@ function Queue({
           ) : null}
         </g>
       ))}
+      {left > 0 ? (
+        <Label className="halo" x={x + width / 2} y={y - 36} size={20} room={Math.max(width, 220)} text={text('diagrams.reserved', { count: reserved })} />
+      ) : null}
       <Label
         className={classes('halo', { 'term is-bad': dropped > 0 })}
         x={x + width / 2}

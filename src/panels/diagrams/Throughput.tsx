@@ -48,7 +48,9 @@ function Panel({ diagram, now, width, height, mark }: Props): ReactNode {
   const margin = Math.max(20, (width - 900) / 2);
   const [y, line] = height < 420 ? [66, 36] : [88, 48];
   const course = { from: sender.node, start: { x: margin + 160, y }, end: { x: width - margin - 160, y } };
-  const { repeated, pending, bytes, delivered } = diagram;
+  const { repeated, pending, bytes, delivered, overflowed } = diagram;
+  const title: Term[] = [[words(diagram.title), 'term']];
+  if (overflowed > 0) title.push(['·'], [text('diagrams.overflowed', { count: overflowed }), 'term is-bad']);
   const remarks = [
     delivered > 0 && text('diagrams.each', { size: formatSize(Math.round(bytes / delivered)) }),
     repeated > 0 && text('diagrams.repeated', { count: repeated }),
@@ -56,7 +58,7 @@ function Panel({ diagram, now, width, height, mark }: Props): ReactNode {
   ];
   return (
     <>
-      <Label className="term" x={width / 2} y={y / 2 - 14} size={28} room={width - 12} text={words(diagram.title)} />
+      <Formula terms={title} x={width / 2} y={y / 2 - 14} size={28} room={width - 12} />
       {link ? <Wire now={now} link={link} course={course} /> : null}
       {link ? <Packets now={now} link={link} course={course} /> : null}
       <NodeShape now={now} {...sender} x={margin + 80} y={y} width={160} height={line + 2} />

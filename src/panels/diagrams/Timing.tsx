@@ -164,12 +164,14 @@ function Costs({ crossing, isFirst, isLast, ...scales }: CostProps): ReactNode {
 
 /** The name of each packet where it leaves the top or the bottom line, as far as the names have room. */
 function Numbers({ crossings, top, x, y }: Scales & { readonly crossings: readonly Crossing[]; readonly top: number }) {
-  const taken = new Map<string, number>();
-  return crossings.map(({ packet, link, from, to, text, leaves, transmission, isAnswer, isRepeated }) => {
+  const taken: { from: string; middle: number; half: number }[] = [];
+  const dataFirst = crossings.toSorted((a, b) => Number(a.isAnswer) - Number(b.isAnswer));
+  return dataFirst.map(({ packet, link, from, to, text, leaves, transmission, isAnswer, isRepeated }) => {
     const isAbove = y(from) === top;
     const [middle, half] = [x(leaves + transmission / 2), textWidth(text, 20, true) / 2 + 2];
-    if (!text || (!isAbove && y(to) > y(from)) || middle - half < (taken.get(from) ?? 0)) return null;
-    taken.set(from, middle + half);
+    const isCrowded = taken.some((other) => other.from === from && Math.abs(other.middle - middle) < other.half + half);
+    if (!text || (!isAbove && y(to) > y(from)) || isCrowded) return null;
+    taken.push({ from, middle, half });
     const hue = isAnswer ? 'k-slate' : isRepeated ? 'k-teal' : 'k-blue';
     return (
       <Label

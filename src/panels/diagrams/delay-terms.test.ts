@@ -7,7 +7,7 @@ const times = { queueing: 0, transmission: 28e6, propagation: 30e6 };
 test('the terms are sizes and distances where the links are alike', () => {
   expect(delayTerms({ ...delay, ...times })).toEqual({
     queueing: null,
-    transmission: '(25 kB + 2 × 5 kB) ÷ 10 Mb/s',
+    transmission: '(25 kB + 2 × 5 kB) × 8 b/B ÷ 10 Mb/s',
     propagation: '3 × 2,000 km ÷ 200 km/ms',
     sum: '58 ms',
   });

@@ -24,7 +24,7 @@ export function delayTerms(delay: MessageDelay) {
   return {
     // Each transmission is rounded up to a nanosecond.
     queueing: delay.queueing < MICROSECOND ? null : formatDuration(delay.queueing),
-    transmission: bandwidth ? `${size} ÷ ${formatBandwidth(bandwidth)}` : formatDuration(delay.transmission),
+    transmission: bandwidth ? `${size} × 8 b/B ÷ ${formatBandwidth(bandwidth)}` : formatDuration(delay.transmission),
     propagation: bandwidth ? times(links, `${distance} km ÷ ${SIGNAL_SPEED} km/ms`) : formatDuration(delay.propagation),
     sum: formatDuration(sumOf(delay)),
   };

@@ -140,9 +140,10 @@ function Server({ server: { node, isUp, holds, of, says }, isShared, room }: Ser
 function Verdict({ shown, width }: { readonly shown: Majorities; readonly width: number }): ReactNode {
   const say = useSay();
   const { servers, needed, earlier, later, conflict } = shown;
-  if (!earlier || !later || later.members.length < needed) return null;
-  const isSafe = 2 * needed > servers.length;
-  const sum = `${needed} + ${needed} ${isSafe ? '>' : '≤'} ${servers.length}`;
+  const [first, second] = [earlier?.members.length ?? 0, later?.members.length ?? 0];
+  if (Math.min(first, second) < needed) return null;
+  const isSafe = first + second > servers.length;
+  const sum = `${first} + ${second} ${isSafe ? '>' : '≤'} ${servers.length}`;
   return (
     <Label x={width / 2} y={472} size={32} room={width - 20} className={classes('bold', { wrong: !isSafe })}>
       {conflict ? `${sum} → ${say(conflict)}` : sum}

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { QueueItem, QueueRow, Queues } from '../../../workers/core/model/presentation/illustration.ts';
 import { huesOf } from '../../base/ui/hues.ts';
 import { classes } from '../../stage/scene/classes.ts';
-import { branchPath, Card, hueOf, Label, Moving, NodeBox, Picture, useSay, widthWithin } from './parts.tsx';
+import { branchPath, Card, Cross, hueOf, Label, Moving, NodeBox, Picture, useSay, widthWithin } from './parts.tsx';
 import type { IllustrationProps } from './parts.tsx';
 import { textWidth, type Size } from '../../stage/layout/geometry.ts';
 
@@ -20,18 +20,21 @@ function layOut({ rows, source, idle }: Queues, room: Size, titleWidth: number) 
   const isWide = room.width > 1.6 * room.height;
   const hasSideTitles = isWide && !source && rows.length > 1;
   const above = (hasSideTitles ? 0 : TITLE) + (items.some(({ watches }) => watches) ? ARROWS : 0);
-  const pitch = above + BAND + (items.some(({ note }) => note !== undefined) ? NOTES + (hasSideTitles ? 12 : 0) : 14);
+  const hasNotes = items.some(({ note }) => note !== undefined);
+  // Many rows with notes below them would be too small to read.
+  const hasNotesInside = hasNotes && hasSideTitles && rows.length > 3;
+  const pitch = above + BAND + (hasNotesInside ? 6 : hasNotes ? NOTES + (hasSideTitles ? 12 : 0) : 14);
   const stacked = pitch * rows.length + (idle ? IDLE : 0);
   const top = source && !isWide ? SOURCE : 0;
   const height = Math.max(top + stacked, 260);
-  const width = widthWithin(room, height, isWide && source ? 1200 : hasSideTitles ? 1000 : 600);
+  const width = widthWithin(room, height, isWide && source ? 1200 : hasSideTitles ? 1000 : isWide ? 820 : 600);
   const left = source ? (isWide ? 470 : 36) : hasSideTitles ? Math.min(380, titleWidth + 28) : 8;
   const right = width - 16 - (rows.some(({ readers }) => readers) ? READER + 52 : 0);
   const yOf = (row: number): number => top + (height - top - stacked) / 2 + pitch * row + above + BAND / 2 + 4;
   const title = hasSideTitles
     ? ({ x: left - 18, y: 0, anchor: 'end', room: left - 22 } as const)
     : ({ x: left + 4, y: 20 - BAND / 2 - above, anchor: 'start', room: width - left - 12 } as const);
-  return { width, height, isWide, left, right, title, yOf };
+  return { width, height, isWide, hasNotesInside, left, right, title, yOf };
 }
 
 function rowHues(rows: readonly QueueRow[]): readonly string[] {
@@ -78,6 +81,7 @@ export function QueuesView({ shown, view, ...room }: IllustrationProps<Queues>):
               item={item}
               note={noteOf(item)}
               width={pitch - 8}
+              isInside={layout.hasNotesInside}
               isMarked={item.text.split(' ').includes(String(view.mark))}
             />
           </Moving>
@@ -148,20 +152,23 @@ type ItemProps = {
   readonly note: string;
   readonly width: number;
   readonly isMarked: boolean;
+  readonly isInside: boolean;
 };
 
 const INK = { solid: 'onfill', pale: 'hued', open: 'hued', failed: 'wrong' };
 
-function Item({ item: { text, look }, note, width, isMarked }: ItemProps): ReactNode {
+function Item({ item: { text, look, isDown }, note, width, isMarked, isInside }: ItemProps): ReactNode {
+  const noteInk = isInside ? INK[look] : look === 'failed' ? 'wrong' : 'faint';
   return (
     <>
-      <Card width={width} height={BAND - 18} className={classes('queued', look, { marked: isMarked })} />
-      <Label room={width - 8} className={`${INK[look]} bold`}>
+      <Card width={width} height={BAND - (isInside ? 8 : 18)} className={classes('queued', look, { marked: isMarked })} />
+      <Label y={isInside && note ? -13 : 0} room={width - 8} className={`${INK[look]} bold`}>
         {text}
       </Label>
-      <Label y={BAND / 2 + 16} size={20} room={width + 6} className={look === 'failed' ? 'wrong' : 'faint'}>
+      <Label y={isInside ? 16 : BAND / 2 + 16} size={20} room={width + (isInside ? -8 : 6)} className={noteInk}>
         {note}
       </Label>
+      {isDown ? <Cross x={width / 2 - 8} y={14 - BAND / 2} /> : null}
     </>
   );
 }

@@ -16,7 +16,7 @@ type Columns = ReturnType<typeof columnsOf>;
 
 function columnsOf(width: number, pitch: number, hasSums: boolean) {
   const isWide = width >= 900;
-  const box = isWide ? 130 : 84;
+  const box = isWide ? 144 : 96;
   const sums = hasSums ? (isWide ? 390 : 196) : isWide ? 170 : 130;
   const queue = width - sums - box - (isWide ? 170 : 112);
   return {
@@ -93,7 +93,7 @@ type RowProps = {
 function ServerRow({ server, isChosen, columns }: RowProps): ReactNode {
   const say = useSay();
   const { box, pitch, sums, width, isWide } = columns;
-  const { sum, credit, out } = server;
+  const { sum, credit, out, speed } = server;
   const left = sums + 24;
   const words = out ? say(out) : (sum ?? '');
   const hasBlocks = credit !== null && isWide && !out;
@@ -101,7 +101,7 @@ function ServerRow({ server, isChosen, columns }: RowProps): ReactNode {
   return (
     <>
       <Queue length={server.queue} columns={columns} />
-      <NodeBox of={server} x={columns.server + box / 2} y={0} width={box} height={pitch * 0.72} />
+      <NodeBox of={server} note={speed ? say(speed) : ''} x={columns.server + box / 2} y={0} width={box} height={pitch * 0.84} />
       {isChosen && words !== '' ? (
         <Card x={(sums + width) / 2 + 4} width={width - sums - 14} height={pitch * 0.6} className="turnmark" />
       ) : null}

@@ -84,15 +84,22 @@ export function Cross({ x, y }: Point): ReactNode {
   );
 }
 
-/** A node as a box with its name. */
-export function NodeBox({ of, className = '', ...box }: CardProps & Point & { readonly of: DrawnNode }): ReactNode {
+type NodeBoxProps = CardProps & Point & { readonly of: DrawnNode; readonly note?: string };
+
+/** A node as a box with its name, and a note below that. */
+export function NodeBox({ of, note = '', className = '', ...box }: NodeBoxProps): ReactNode {
   const { x, y, width, height } = box;
   return (
     <g className={classes(className, { stopped: !of.isUp })}>
       <Card {...box} />
-      <Label x={x} y={y} size={28} room={width - 14} className="hued bold">
+      <Label x={x} y={note ? y - height / 5 : y} size={Math.min(28, height / 2.2)} room={width - 14} className="hued bold">
         {useContext(NamesContext).node(of.node)}
       </Label>
+      {note ? (
+        <Label x={x} y={y + height / 4} size={Math.min(22, height / 3)} room={width - 10} className="hued">
+          {note}
+        </Label>
+      ) : null}
       {of.isUp ? null : <Cross x={x + width / 2 - 4} y={y - height / 2 + 4} />}
     </g>
   );

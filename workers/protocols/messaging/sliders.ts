@@ -40,8 +40,10 @@ export const sliders: FamilySliders = {
     { ...loss, hue: 3 },
     { setting: 'retries', label: { en: 'Retries', zh: '重传次数' }, from: 0, to: 5, step: 1, hue: 2 },
   ],
-  'message-patterns': [loss],
-  'message-who-waits': [rate, timeOf('H', 3), room],
+  // At a higher loss, no pattern delivers.
+  'message-patterns': [{ ...loss, to: 0.5 }],
+  // At a higher rate, what a sender has held back overflows even the quick receivers when it stops waiting.
+  'message-who-waits': [{ ...rate, to: 20 }, timeOf('H', 3), room],
   'message-slow-subscriber': [{ ...rate, from: 5, to: 100 }, timeOf('print', 2), room],
   'message-wait-or-send': [size, bandwidth, distance],
   'message-layers': [

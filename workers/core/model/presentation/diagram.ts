@@ -130,6 +130,8 @@ export type ThroughputDiagram = Readonly<Record<Outcome, number>> & {
   /** The newest messages. */
   readonly messages: readonly { readonly number: number; readonly outcome: Outcome; readonly attempts: number }[];
   readonly repeated: number;
+  /** The packets that the full queue of a link has dropped. */
+  readonly overflowed: number;
   /** The bytes that were delivered within `time`. */
   readonly bytes: number;
   readonly time: Nanoseconds;

@@ -43,6 +43,8 @@ export type Turns = {
     readonly out: TextRef | null;
     /** The requests that wait or are being served. */
     readonly queue: number;
+    /** How long it needs for a request; null while it is down. */
+    readonly speed: TextRef | null;
   })[];
   /** What the column of sums holds. */
   readonly heading: TextRef | null;
@@ -85,6 +87,8 @@ export type QueueItem = {
   readonly note?: TextRef | number;
   /** `pale`: done with. `open`: expected, or waiting for its turn. `failed`: lost or dead. */
   readonly look: 'solid' | 'pale' | 'open' | 'failed';
+  /** The node that the item stands for has crashed. */
+  readonly isDown?: boolean;
   /** The items of the same row that this one waits for, by their ids. */
   readonly watches?: readonly string[];
 };
@@ -99,6 +103,8 @@ export type QueueRow = {
   /** The number of items, with those that are not listed. */
   readonly count: number;
   readonly readers?: readonly DrawnNode[];
+  /** The row shows why the others change, and so waits while a lesson asks for a prediction. */
+  readonly isReason?: true;
 };
 
 /** Rows of items: the partitions of a topic, the messages in each state, the line for a lock. */

@@ -74,6 +74,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
     '{a} 和 {b} 不同属任何区域，OSPF 不会使用它们之间的链路（这样的链路共 {count} 条）。没有写进“areas”的路由器或网段交换机属于区域 0。',
   'warning.terms-fall': 'Raft 不会产生 {node} 这样的日志：任期在索引 {index} 处从 {before} 降到了 {term}。',
   'warning.term-below-log': '{node} 的日志里有任期 {term} 的条目，所以它的 currentTerm 按 {term} 计。',
+  'warning.paxos-quorum': 'quorum 为 {quorum}，超过了接受者总数 {count}，运行时按需要全部接受者处理。',
   'warning.impossible-acceptor':
     'Paxos 不会产生 {node} 这样的状态：accepted 和 value 要同时给出，一个提案编号只对应一个值，promised 不能小于 accepted。',
   'warning.no-neighbour': '{node} 和 {neighbour} 之间没有链路，涉及 {neighbour} 的路由或更新已略去。',

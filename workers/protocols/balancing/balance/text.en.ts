@@ -320,6 +320,7 @@ export const texts = {
   'balance.turns.credit': 'credit + weight',
   'balance.turns.pays': '{node} has most, and pays the sum of the weights: {sum}',
   'balance.turns.rule': '{sum}',
+  'balance.turns.speed': '{time} ms each',
   'balance.turns.out': 'left out',
 } as const satisfies Captions<'balance'>;
 

@@ -297,5 +297,6 @@ export const texts = {
   'balance.turns.credit': '当前值 + 权重',
   'balance.turns.pays': '{node} 最大，被选中后减去权重之和：{sum}',
   'balance.turns.rule': '{sum}',
+  'balance.turns.speed': '每个 {time} ms',
   'balance.turns.out': '已摘除',
 } as const satisfies Translation<typeof english>;

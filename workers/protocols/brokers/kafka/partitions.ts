@@ -53,8 +53,9 @@ function illustrate(latest: Latest, worldView: WorldView): Queues {
       consumers.map(({ position }) => position ?? 0),
     );
     const items = [...records, ...expectedIn(name, records, latest)];
+    const key = records.some(({ look }) => look === 'pale') ? 'kafka.row.partition-read' : 'kafka.row.partition';
     return {
-      title: { key: 'kafka.row.partition', args: { name: hasOneTopic ? name.slice(topicOf(name).length + 1) : name } },
+      title: { key, args: { name: hasOneTopic ? name.slice(topicOf(name).length + 1) : name } },
       hue: name,
       items,
       kept: 'newest',

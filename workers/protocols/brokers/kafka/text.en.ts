@@ -220,6 +220,7 @@ export const texts = {
   'kafka.warning.under-replicated_one': '{count} partition is under-replicated',
   'kafka.warning.under-replicated_other': '{count} partitions are under-replicated',
   'kafka.row.partition': 'Partition {name}',
+  'kafka.row.partition-read': 'Partition {name} (pale: already read)',
   'kafka.row.hash': 'hash({key})',
   'kafka.row.modulo': 'mod {partitions} = {index}',
   'kafka.row.keyless': 'no key',

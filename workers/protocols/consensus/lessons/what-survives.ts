@@ -92,8 +92,8 @@ export const whatSurvives: CourseLesson = {
       },
     },
     {
-      // A fixed time, at which the slider changes the picture.
-      when: { at: { time: SECOND, done: 0, order: 0 } },
+      // The last follower has just got the entry, so a longer timeout leaves the new leader visibly behind.
+      when: { at: { time: 768 * MILLISECOND, done: 0, order: 0 } },
       says: {
         en: 'In short: a new leader has every committed entry, and shares it.',
         zh: '小结：新的领导者一定有全部已提交的条目，并把它们补给其他服务器。',

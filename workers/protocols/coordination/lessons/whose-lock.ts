@@ -23,9 +23,10 @@ export const whoseLock: CourseLesson = {
       },
     },
     {
+      when: { time: 3 * SECOND },
       says: {
-        en: 'B, C and D will line up behind A: how many of them are woken when A releases the lock?',
-        zh: 'B、C、D 将排在 A 后面：A 释放锁时，它们中有几个会被唤醒？',
+        en: 'B, C and D line up behind A: how many of them are woken when A releases the lock?',
+        zh: 'B、C、D 排在 A 后面：A 释放锁时，它们中有几个会被唤醒？',
       },
       question: {
         choices: [

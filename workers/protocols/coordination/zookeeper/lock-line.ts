@@ -27,7 +27,9 @@ function lineOf(server: Server, path: string, time: Nanoseconds, worldView: Worl
   const items = names.map((name, at): QueueItem => {
     const client = stateOf(zookeeper, worldView, ownerOf(name));
     const item = { id: childOf(path, name), text: `${ownerOf(name)} #${numberOf(name)}` };
-    if (client?.role !== 'client') return { ...item, look: 'failed', note: expiryOf(server, item.id, time, worldView) };
+    if (client?.role !== 'client') {
+      return { ...item, look: 'failed', isDown: true, note: expiryOf(server, item.id, time, worldView) };
+    }
     if (at === 0) return { ...item, look: 'solid', note: { key: 'zookeeper.row.holds' } };
     // A watch on all children fires when the holder leaves.
     const watches = tableKeys(client.watches)

@@ -84,12 +84,14 @@ function clientActivity({ work, paused }: ClientState): Pick<View, 'says' | 'wat
   const { step, own, before, watchesOne, value } = work;
   if (step === 'counts') return { says: { key: 'zookeeper.says.counts', args: { value } } };
   if (step === 'holds' && work.leads && !paused) return { says: { key: 'zookeeper.says.leads' } };
+  // On a crowded stage a label stands between two clients, so it names its own.
+  const node = ownerOf(own);
   if (step === 'holds') {
-    return { says: { key: paused ? 'zookeeper.says.paused' : 'zookeeper.says.holds', args: { token: numberOf(own) } } };
+    return { says: { key: paused ? 'zookeeper.says.paused' : 'zookeeper.says.holds', args: { node, token: numberOf(own) } } };
   }
   if (step !== 'waits') return {};
   const owner = ownerOf(before);
-  return { says: { key: 'zookeeper.says.waits', args: { owner } }, ...(watchesOne && { watches: owner }) };
+  return { says: { key: 'zookeeper.says.waits', args: { node, owner } }, ...(watchesOne && { watches: owner }) };
 }
 
 function projectClient(state: ClientState): View {

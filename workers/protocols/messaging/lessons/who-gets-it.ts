@@ -69,11 +69,12 @@ export const whoGetsIt: CourseLesson = {
       },
     },
     {
-      when: at(590 * MILLISECOND),
+      // These messages get through in one pattern after the others have failed.
+      when: at(390 * MILLISECOND),
       view: view(),
       says: {
-        en: 'Raise the loss: which pattern still gets through, and why?',
-        zh: '调高丢包率：哪种模式还能送达，为什么？',
+        en: 'Raise the loss: which pattern gets through longest, and why?',
+        zh: '调高丢包率：哪种模式最后还能送达，为什么？',
       },
     },
   ],

@@ -24,8 +24,16 @@ const KEPT = 120;
 /** The axis holds this many one-way delays. */
 const CROSSINGS = 12;
 
-function labelSegment(value: Value, side: 0 | 1, { length, seq, flags }: Segment) {
-  if (length === 0) return { text: flags === 'ACK' ? '' : flags, isAnswer: true, isRepeated: false };
+/** An acknowledgement names the segment that is expected next, and has no name before there is data. */
+function nameAck(received: Numbered, ack: number): string {
+  const last = received.at(-1);
+  return last ? `ACK ${received.find(([seq]) => seq >= ack)?.[1] ?? last[1] + 1}` : '';
+}
+
+function labelSegment(value: Value, side: 0 | 1, { length, seq, ack = 0, flags }: Segment) {
+  if (length === 0) {
+    return { text: flags === 'ACK' ? nameAck(value.numbers[1 - side]!, ack) : flags, isAnswer: true, isRepeated: false };
+  }
   const known = value.numbers[side];
   const earlier = known.find(([sent]) => sent === seq)?.[1];
   const number = earlier ?? (known.at(-1)?.[1] ?? 0) + 1;

@@ -25,14 +25,15 @@ export function quorumOf(cluster: NonNullable<ReturnType<typeof findCluster>>): 
 }
 
 /** A value is chosen once a majority has accepted it in one ballot, whether or not anybody knows. */
-function findChosen(worldView: WorldView): string | undefined {
+function listChosen(worldView: WorldView): readonly string[] {
   const cluster = findCluster(worldView);
-  if (!cluster) return undefined;
+  if (!cluster) return [];
   const votes = acceptorsOf(cluster).flatMap(
     (node) => (worldView.disk(node, 'paxos') as Disk | undefined)?.accepted ?? [],
   );
   const countVotes = (ballot: number): number => votes.filter((vote) => vote.ballot === ballot).length;
-  return votes.find(({ ballot }) => countVotes(ballot) >= quorumOf(cluster))?.wish.value;
+  const chosen = votes.filter(({ ballot }) => countVotes(ballot) >= quorumOf(cluster));
+  return [...new Set(chosen.toSorted((a, b) => a.ballot - b.ballot).map(({ wish }) => wish.value))];
 }
 
 /**
@@ -48,7 +49,9 @@ export function findMissingAcceptors(worldView: WorldView, proposer?: string) {
 
 export const paxosResult: ResultTeller<State> = (changed, without) => {
   const [outcome = null, before = null] = [changed, without].map(({ agreement }) => agreement?.value);
-  const unlearnt = outcome === null && changed.metric('firstChosenMs') === null && findChosen(changed.worldView);
+  const [first, second] = listChosen(changed.worldView);
+  if (first && second) return { key: 'answer.outcome.both', args: { outcome: first, other: second } };
+  const unlearnt = outcome === null && changed.metric('firstChosenMs') === null && first;
   if (unlearnt) return { key: 'answer.outcome.unlearnt', args: { outcome: unlearnt } };
   const rivals = listRivals(changed);
   if (outcome === null && rivals.length > 1) return { key: 'answer.outcome.duel', args: { nodes: rivals } };

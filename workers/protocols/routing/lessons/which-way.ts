@@ -48,7 +48,8 @@ export const whichWay: CourseLesson = {
       },
     },
     {
-      view: { kind: 'maps' },
+      // Without the network, which draws the route that A still takes.
+      view: { kind: 'maps', mark: 'B', alone: true },
       when: {
         facts: [
           { kind: 'underway', message: 'LinkStateUpdate', link: 'A-D' },

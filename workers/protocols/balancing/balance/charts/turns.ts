@@ -3,12 +3,13 @@ import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { Turns } from '../../../../core/model/presentation/illustration.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
+import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { DRAWN_MAX, drawnNode } from '../../../shared/charts/illustrations.ts';
 import { notesOf } from '../../../shared/folds/notes.ts';
 import { inTurn, unweighted } from '../../policies/policy.ts';
 import { splitArithmetic } from '../arithmetic.ts';
-import type { Config } from '../state.ts';
+import type { Config, ServerState } from '../state.ts';
 import { commonConfig, configAt, stateAt } from '../world-view.ts';
 
 type Picks = {
@@ -25,6 +26,10 @@ function placesOf({ policy, servers, weights }: Config): number {
   const cycle = servers.reduce((sum, _, at) => sum + (unweighted.includes(policy) ? 1 : (weights[at] ?? 1)), 0);
   const isShort = inTurn.includes(policy) && Number.isInteger(cycle) && cycle > 0 && cycle <= PLACES_MAX;
   return isShort ? cycle * Math.ceil(PLACES_MIN / cycle) : PLACES_MAX;
+}
+
+function speedOf({ serviceMean }: Config, { speed }: ServerState): TextRef {
+  return { key: 'balance.turns.speed', args: { time: Number((serviceMean / speed / MILLISECOND).toPrecision(3)) } };
 }
 
 function illustrate(
@@ -53,6 +58,7 @@ function illustrate(
       credit: hasCredits ? (results.get(node) ?? null) : null,
       out: why ? { key: 'balance.turns.out' } : null,
       queue: own?.role === 'server' ? own.waiting.size + own.serving.length : 0,
+      speed: own?.role === 'server' ? speedOf(configAt(worldView, node)!, own) : null,
     };
   });
   return {

@@ -12,7 +12,7 @@ import { awaitingRetry, onTheWay, originalOf, tallied, type Tally } from '../tal
 import { commonConfig, measuredTime } from './sums.ts';
 
 type Sent = MessageId & { readonly receivers: number; readonly attempts: number };
-type Value = { readonly tally: Tally; readonly newest: readonly Sent[]; readonly repeated: number };
+type Value = { readonly tally: Tally; readonly newest: readonly Sent[]; readonly repeated: number; readonly overflowed: number };
 
 const KEPT = 200;
 
@@ -39,7 +39,7 @@ function listMessages({ tally, newest }: Value, worldView: WorldView): Throughpu
 export const patternsThroughput: ChartFold<Value> = {
   part: 'illustrations',
   on: tallied.on,
-  initial: { tally: tallied.initial, newest: [], repeated: 0 },
+  initial: { tally: tallied.initial, newest: [], repeated: 0, overflowed: 0 },
   step(before, event) {
     let { newest, repeated } = before;
     for (const { node, topic, number, receivers } of notesOf(event, ['patterns.send', 'patterns.reply'])) {
@@ -50,13 +50,15 @@ export const patternsThroughput: ChartFold<Value> = {
       newest = newest.map((sent) => (isMeant(sent) ? { ...sent, attempts: Number(attempt) } : sent));
       repeated++;
     }
-    return { tally: tallied.step(before.tally, event), newest, repeated };
+    const { input } = event;
+    const isOverflow = input.kind === 'drop' && input.reason === 'queue' && tableGet(before.tally.packets, input.packet);
+    return { tally: tallied.step(before.tally, event), newest, repeated, overflowed: before.overflowed + (isOverflow ? 1 : 0) };
   },
   read(value, now, worldView) {
     const config = commonConfig(worldView);
     const [sender, receiver] = [config?.senders[0], config?.receivers[0]];
     if (!config || sender === undefined || receiver === undefined) return {};
-    const { tally, repeated } = value;
+    const { tally, repeated, overflowed } = value;
     const hasRetries = config.delivery !== 'at-most-once';
     const pending = onTheWay(tally) + (hasRetries ? awaitingRetry(tally, worldView) : 0);
     const diagram: ThroughputDiagram = {
@@ -73,6 +75,7 @@ export const patternsThroughput: ChartFold<Value> = {
       pending,
       lost: tally.wanted - tally.delivered - pending,
       repeated,
+      overflowed,
       bytes: tally.bytes,
       time: measuredTime(tally, now, worldView),
     };
