@@ -31,7 +31,9 @@ test('a message that is longer than its link can be clicked anywhere, and shows 
   page,
 }) => {
   await openScenario(page, 'message-end-to-end', '6 ms');
-  await expect(page.locator('.diagram .formula')).toContainText('8.192 kB × 8 b/B ÷ 10 Mb/s + 1,200 km ÷ 200 km/ms = 12.55 ms');
+  await expect(page.locator('.diagram .formula')).toContainText(
+    '8.192 kB × 8 b/B ÷ 10 Mb/s + 1,200 km ÷ 200 km/ms = 12.55 ms',
+  );
   await page.getByRole('button', { name: 'View on the stage' }).click();
   await clickAt(page, await placeOnLink(link(page, 'truck–depot'), 0.3));
   const inspector = page.getByRole('region', { name: 'Inspector' });

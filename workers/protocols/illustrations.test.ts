@@ -144,9 +144,9 @@ test('Consul’s check finds the failed service, and the probes of the others fi
 
 test('Consul lists a failed service until its next check', () => {
   const web1At = (milliseconds: number) =>
-    shownIn(runOf('coordination-service-gone', milliseconds), 'queues').rows.filter(({ isReason }) => !isReason).map(
-      ({ items }) => items.find(({ text }) => text === 'web1')?.look,
-    );
+    shownIn(runOf('coordination-service-gone', milliseconds), 'queues')
+      .rows.filter(({ isReason }) => !isReason)
+      .map(({ items }) => items.find(({ text }) => text === 'web1')?.look);
   expect([2900, 4000, 6500].map(web1At)).toEqual([
     ['solid', 'solid', undefined],
     ['failed', 'failed', 'failed'],

@@ -274,7 +274,14 @@ function Queue({
         </g>
       ))}
       {left > 0 ? (
-        <Label className="halo" x={x + width / 2} y={y - 36} size={20} room={Math.max(width, 220)} text={text('diagrams.reserved', { count: reserved })} />
+        <Label
+          className="halo"
+          x={x + width / 2}
+          y={y - 36}
+          size={20}
+          room={Math.max(width, 220)}
+          text={text('diagrams.reserved', { count: reserved })}
+        />
       ) : null}
       <Label
         className={classes('halo', { 'term is-bad': dropped > 0 })}

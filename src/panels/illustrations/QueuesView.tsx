@@ -161,7 +161,11 @@ function Item({ item: { text, look, isDown }, note, width, isMarked, isInside }:
   const noteInk = isInside ? INK[look] : look === 'failed' ? 'wrong' : 'faint';
   return (
     <>
-      <Card width={width} height={BAND - (isInside ? 8 : 18)} className={classes('queued', look, { marked: isMarked })} />
+      <Card
+        width={width}
+        height={BAND - (isInside ? 8 : 18)}
+        className={classes('queued', look, { marked: isMarked })}
+      />
       <Label y={isInside && note ? -13 : 0} room={width - 8} className={`${INK[look]} bold`}>
         {text}
       </Label>

@@ -101,7 +101,14 @@ function ServerRow({ server, isChosen, columns }: RowProps): ReactNode {
   return (
     <>
       <Queue length={server.queue} columns={columns} />
-      <NodeBox of={server} note={speed ? say(speed) : ''} x={columns.server + box / 2} y={0} width={box} height={pitch * 0.84} />
+      <NodeBox
+        of={server}
+        note={speed ? say(speed) : ''}
+        x={columns.server + box / 2}
+        y={0}
+        width={box}
+        height={pitch * 0.84}
+      />
       {isChosen && words !== '' ? (
         <Card x={(sums + width) / 2 + 4} width={width - sums - 14} height={pitch * 0.6} className="turnmark" />
       ) : null}

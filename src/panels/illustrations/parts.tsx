@@ -92,7 +92,13 @@ export function NodeBox({ of, note = '', className = '', ...box }: NodeBoxProps)
   return (
     <g className={classes(className, { stopped: !of.isUp })}>
       <Card {...box} />
-      <Label x={x} y={note ? y - height / 5 : y} size={Math.min(28, height / 2.2)} room={width - 14} className="hued bold">
+      <Label
+        x={x}
+        y={note ? y - height / 5 : y}
+        size={Math.min(28, height / 2.2)}
+        room={width - 14}
+        className="hued bold"
+      >
         {useContext(NamesContext).node(of.node)}
       </Label>
       {note ? (

@@ -32,7 +32,7 @@ function endOf(kernel: Kernel, entry: ClusterEntry, until: Nanoseconds): RunEnd 
   });
   const own = folds.accounts(world).find(({ account }) => isSameCluster(entry, account.entry));
   const metric = (name: string) => lookUp(folds.metricValues(world, kernel.readingTime(until)), name) ?? null;
-  return { worldView, running, agreement: own?.kept.account.agreement ?? null, metric };
+  return { worldView, running, agreement: own?.kept.account.agreement ?? null, metric, violations: world.violations };
 }
 
 /**

@@ -26,7 +26,7 @@ export const texts = {
   'answer.outcome.unopposed': '<b>{outcome}</b> is chosen: <n>{nodes}</n> no longer outbid each other’s ballots.',
   'answer.outcome.same': '<b>{outcome}</b> is chosen, as without the change: a quorum has accepted it.',
   'answer.outcome.new': '<b>{outcome}</b> is chosen; without the change, {before} is.',
-  'answer.outcome.both': '<b>Both {outcome} and {other}</b> are chosen: each has a quorum of its own.',
+  'answer.outcome.both': '<b>Two values</b> are chosen: first {earlier}, and then {outcome} as well.',
   'answer.outcome.unknown': '<b>{outcome}</b> is chosen, but the news does not reach <n>{nodes}</n>.',
   'answer.outcome.unlearnt':
     '<b>{outcome}</b> is chosen, since a quorum has accepted it. But <b>nobody learns that</b>: no proposer gets all of that quorum’s answers.',

@@ -24,7 +24,7 @@ export const texts = {
   'answer.outcome.unopposed': '<n>{nodes}</n> 不再互相抢占提案编号，<b>{outcome}</b> 被选定。',
   'answer.outcome.same': '选定的是 <b>{outcome}</b>，与改动前相同：已有足够多的接受者接受了它。',
   'answer.outcome.new': '选定的是 <b>{outcome}</b>，不做改动则是 {before}。',
-  'answer.outcome.both': '<b>{outcome} 和 {other} 都被选定</b>：各有足够多的接受者接受。',
+  'answer.outcome.both': '<b>选定了两个值</b>：先是 {earlier}，随后 {outcome} 也被选定。',
   'answer.outcome.unknown': '<b>{outcome}</b> 已被选定，但 <n>{nodes}</n> 始终不知道。',
   'answer.outcome.unlearnt':
     '<b>{outcome}</b> 已被多数派接受，因而已被选定，但没有哪个提议者收齐答复，所以<b>谁也不知道</b>。',

@@ -133,12 +133,13 @@ class Cluster {
     return { ...fold, step: this.#stepOf(fold), read };
   }
 
-  end({ worldView, running, agreement, metric }: RunEnd): RunEnd {
+  end({ worldView, running, agreement, metric, violations }: RunEnd): RunEnd {
     const own = running.filter(({ node }) => this.nodes.has(node));
     return {
       worldView: this.view(worldView),
       running: own,
       agreement,
+      violations,
       metric: (name) => metric(`${this.name}.${name}`),
     };
   }

@@ -1,4 +1,4 @@
-import type { WorldView } from './invariant.ts';
+import type { Violation, WorldView } from './invariant.ts';
 import type { AnswerSentence } from './presentation/answer.ts';
 import type { View } from './presentation/view.ts';
 import type { NodeId } from './topology.ts';
@@ -11,6 +11,8 @@ export type RunEnd<State = unknown> = {
   readonly running: readonly { readonly node: NodeId; readonly state: State; readonly view: View }[];
   readonly agreement: Agreement | null;
   readonly metric: (name: string) => number | null;
+  /** Those of the whole run. */
+  readonly violations: readonly Violation[];
 };
 
 /**

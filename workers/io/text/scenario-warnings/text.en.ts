@@ -85,7 +85,8 @@ export const texts = {
   'warning.terms-fall':
     'The log of {node} cannot arise in Raft: its terms fall at index {index}, from {before} to {term}.',
   'warning.term-below-log': 'The log of {node} has an entry of term {term}, so its currentTerm is taken as {term}.',
-  'warning.paxos-quorum': '"quorum" is {quorum}, more than there are acceptors ({count}). The run needs all of them instead.',
+  'warning.paxos-quorum':
+    '"quorum" is {quorum}, more than there are acceptors ({count}). The run needs all of them instead.',
   'warning.impossible-acceptor':
     'The state of {node} cannot arise in Paxos: "accepted" and "value" go together, a ballot has one value, and "promised" is not below "accepted".',
   'warning.no-neighbour':

@@ -19,7 +19,12 @@ const failed = (key: string): Look => ({ look: 'failed', note: { key } });
 const leftOut = (key: string): Look => ({ look: 'open', note: { key } });
 
 /** @param lookOf null for a node that the row does not have */
-function rowOf(title: TextRef, hue: number | null, nodes: readonly NodeId[], lookOf: (node: NodeId) => Look | null): QueueRow {
+function rowOf(
+  title: TextRef,
+  hue: number | null,
+  nodes: readonly NodeId[],
+  lookOf: (node: NodeId) => Look | null,
+): QueueRow {
   const items = nodes.flatMap((node) => {
     const look = lookOf(node);
     return look ? [{ id: `${JSON.stringify(title)} ${node}`, text: node, ...look }] : [];

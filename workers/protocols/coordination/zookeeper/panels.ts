@@ -87,7 +87,9 @@ function clientActivity({ work, paused }: ClientState): Pick<View, 'says' | 'wat
   // On a crowded stage a label stands between two clients, so it names its own.
   const node = ownerOf(own);
   if (step === 'holds') {
-    return { says: { key: paused ? 'zookeeper.says.paused' : 'zookeeper.says.holds', args: { node, token: numberOf(own) } } };
+    return {
+      says: { key: paused ? 'zookeeper.says.paused' : 'zookeeper.says.holds', args: { node, token: numberOf(own) } },
+    };
   }
   if (step !== 'waits') return {};
   const owner = ownerOf(before);

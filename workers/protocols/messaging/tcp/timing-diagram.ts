@@ -32,7 +32,11 @@ function nameAck(received: Numbered, ack: number): string {
 
 function labelSegment(value: Value, side: 0 | 1, { length, seq, ack = 0, flags }: Segment) {
   if (length === 0) {
-    return { text: flags === 'ACK' ? nameAck(value.numbers[1 - side]!, ack) : flags, isAnswer: true, isRepeated: false };
+    return {
+      text: flags === 'ACK' ? nameAck(value.numbers[1 - side]!, ack) : flags,
+      isAnswer: true,
+      isRepeated: false,
+    };
   }
   const known = value.numbers[side];
   const earlier = known.find(([sent]) => sent === seq)?.[1];

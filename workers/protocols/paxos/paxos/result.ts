@@ -25,15 +25,14 @@ export function quorumOf(cluster: NonNullable<ReturnType<typeof findCluster>>): 
 }
 
 /** A value is chosen once a majority has accepted it in one ballot, whether or not anybody knows. */
-function listChosen(worldView: WorldView): readonly string[] {
+function findChosen(worldView: WorldView): string | undefined {
   const cluster = findCluster(worldView);
-  if (!cluster) return [];
+  if (!cluster) return undefined;
   const votes = acceptorsOf(cluster).flatMap(
     (node) => (worldView.disk(node, 'paxos') as Disk | undefined)?.accepted ?? [],
   );
   const countVotes = (ballot: number): number => votes.filter((vote) => vote.ballot === ballot).length;
-  const chosen = votes.filter(({ ballot }) => countVotes(ballot) >= quorumOf(cluster));
-  return [...new Set(chosen.toSorted((a, b) => a.ballot - b.ballot).map(({ wish }) => wish.value))];
+  return votes.find(({ ballot }) => countVotes(ballot) >= quorumOf(cluster))?.wish.value;
 }
 
 /**
@@ -49,9 +48,12 @@ export function findMissingAcceptors(worldView: WorldView, proposer?: string) {
 
 export const paxosResult: ResultTeller<State> = (changed, without) => {
   const [outcome = null, before = null] = [changed, without].map(({ agreement }) => agreement?.value);
-  const [first, second] = listChosen(changed.worldView);
-  if (first && second) return { key: 'answer.outcome.both', args: { outcome: first, other: second } };
-  const unlearnt = outcome === null && changed.metric('firstChosenMs') === null && first;
+  // The acceptors' disks no longer tell: learning the later value has overwritten the earlier one.
+  const earlier = changed.violations.find(
+    ({ invariant, args }) => invariant === 'paxos.chosen-stays' && args['value'] === outcome,
+  )?.args['chosen'];
+  if (earlier !== undefined) return { key: 'answer.outcome.both', args: { outcome, earlier } };
+  const unlearnt = outcome === null && changed.metric('firstChosenMs') === null && findChosen(changed.worldView);
   if (unlearnt) return { key: 'answer.outcome.unlearnt', args: { outcome: unlearnt } };
   const rivals = listRivals(changed);
   if (outcome === null && rivals.length > 1) return { key: 'answer.outcome.duel', args: { nodes: rivals } };

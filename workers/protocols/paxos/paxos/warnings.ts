@@ -23,7 +23,10 @@ function impossibleAcceptors({ initial = [] }: Partial<Config>): ProtocolWarning
     .map(({ acceptor }) => ({ key: 'warning.impossible-acceptor', args: { node: acceptor } }));
 }
 
-function oversizedQuorum(scenario: Scenario, { quorum = 0, acceptors = [], clients = [] }: Partial<Config>): ProtocolWarning[] {
+function oversizedQuorum(
+  scenario: Scenario,
+  { quorum = 0, acceptors = [], clients = [] }: Partial<Config>,
+): ProtocolWarning[] {
   const count = acceptors.length || scenario.topology.nodes.length - clients.length;
   return quorum > count ? [{ key: 'warning.paxos-quorum', args: { quorum, count } }] : [];
 }

@@ -12,7 +12,12 @@ import { awaitingRetry, onTheWay, originalOf, tallied, type Tally } from '../tal
 import { commonConfig, measuredTime } from './sums.ts';
 
 type Sent = MessageId & { readonly receivers: number; readonly attempts: number };
-type Value = { readonly tally: Tally; readonly newest: readonly Sent[]; readonly repeated: number; readonly overflowed: number };
+type Value = {
+  readonly tally: Tally;
+  readonly newest: readonly Sent[];
+  readonly repeated: number;
+  readonly overflowed: number;
+};
 
 const KEPT = 200;
 
@@ -51,8 +56,14 @@ export const patternsThroughput: ChartFold<Value> = {
       repeated++;
     }
     const { input } = event;
-    const isOverflow = input.kind === 'drop' && input.reason === 'queue' && tableGet(before.tally.packets, input.packet);
-    return { tally: tallied.step(before.tally, event), newest, repeated, overflowed: before.overflowed + (isOverflow ? 1 : 0) };
+    const isOverflow =
+      input.kind === 'drop' && input.reason === 'queue' && tableGet(before.tally.packets, input.packet);
+    return {
+      tally: tallied.step(before.tally, event),
+      newest,
+      repeated,
+      overflowed: before.overflowed + (isOverflow ? 1 : 0),
+    };
   },
   read(value, now, worldView) {
     const config = commonConfig(worldView);
