@@ -14,16 +14,22 @@ const READER = 104;
 
 type Layout = ReturnType<typeof layOut>;
 
+/** The height below each band. Many rows with notes there would be too small to read, so theirs stand in the items. */
+function placeNotes(rows: readonly QueueRow[], hasSideTitles: boolean) {
+  const hasNotes = rows.some(({ items }) => items.some(({ note }) => note !== undefined));
+  if (!hasNotes) return { hasNotesInside: false, below: 14 };
+  if (hasSideTitles && rows.length > 3) return { hasNotesInside: true, below: 6 };
+  return { hasNotesInside: false, below: NOTES + (hasSideTitles ? 12 : 0) };
+}
+
 /** @param titleWidth of the widest title. In a wide room the titles stand left of the rows, unless a source does. */
 function layOut({ rows, source, idle }: Queues, room: Size, titleWidth: number) {
   const items = rows.flatMap((row) => row.items);
   const isWide = room.width > 1.6 * room.height;
   const hasSideTitles = isWide && !source && rows.length > 1;
   const above = (hasSideTitles ? 0 : TITLE) + (items.some(({ watches }) => watches) ? ARROWS : 0);
-  const hasNotes = items.some(({ note }) => note !== undefined);
-  // Many rows with notes below them would be too small to read.
-  const hasNotesInside = hasNotes && hasSideTitles && rows.length > 3;
-  const pitch = above + BAND + (hasNotesInside ? 6 : hasNotes ? NOTES + (hasSideTitles ? 12 : 0) : 14);
+  const { hasNotesInside, below } = placeNotes(rows, hasSideTitles);
+  const pitch = above + BAND + below;
   const stacked = pitch * rows.length + (idle ? IDLE : 0);
   const top = source && !isWide ? SOURCE : 0;
   const height = Math.max(top + stacked, 260);

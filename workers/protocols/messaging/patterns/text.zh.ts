@@ -89,7 +89,7 @@ export const texts = {
   'patterns.address.all': '发给所有节点',
   'patterns.address.topic': '主题：{topic}',
   'patterns.filter': '{filter}',
-  'patterns.takes': '{time} ms',
+  'patterns.takes': '{time} 毫秒',
   'patterns.sum.spread': '{copies} 份副本',
   'patterns.sum.wasted': '{copies} 份副本，{wasted} 份多余',
   'setting.patterns.record': '编码消息的内容',
