@@ -11,6 +11,8 @@ const [TITLE, BAND, NOTES, ARROWS] = [40, 72, 32, 70];
 /** The height of the source where it stands above the rows, and of the idle readers below them. */
 const [SOURCE, IDLE] = [112, 84];
 const READER = 104;
+/** On a phone, the height that is left to the button in the top corner. */
+const CORNER = 44;
 
 type Layout = ReturnType<typeof layOut>;
 
@@ -31,7 +33,7 @@ function layOut({ rows, source, idle }: Queues, room: Size, titleWidth: number) 
   const { hasNotesInside, below } = placeNotes(rows, hasSideTitles);
   const pitch = above + BAND + below;
   const stacked = pitch * rows.length + (idle ? IDLE : 0);
-  const top = source && !isWide ? SOURCE : 0;
+  const top = isWide ? 0 : source ? SOURCE : CORNER;
   const height = Math.max(top + stacked, 260);
   const width = widthWithin(room, height, isWide && source ? 1200 : hasSideTitles ? 1000 : isWide ? 820 : 600);
   const left = source ? (isWide ? 470 : 36) : hasSideTitles ? Math.min(380, titleWidth + 28) : 8;
