@@ -100,13 +100,15 @@ test('a lesson is made on the page, solved from its link on a phone, and graded'
   await expect(resumed.getByRole('radio', { name: 'S4' })).toBeEnabled();
 });
 
-test('the card of a lesson that was skipped through shows its score', async ({ page }) => {
+test('the card of a lesson that was skipped through shows its score, and the lesson does not', async ({ page }) => {
   await visit(page, '#/routing-two-ways?lesson=which-way');
   await page
     .getByRole('button', { name: /^Go to step/ })
     .last()
     .click();
-  await expect(page.getByText(/^Points: 0 of/)).toBeVisible(WORK);
+  await expect(page.getByRole('link', { name: 'Next lesson' })).toBeVisible(WORK);
+  await settle(page);
+  await expect(page.getByText(/^Points:/)).toHaveCount(0);
   await button(page, 'More').click();
   await page.getByRole('menuitem', { name: 'Course' }).click();
   await expect(page.getByRole('link', { name: /which way leads to B/ }).first()).toContainText('Points: 0 of');

@@ -88,6 +88,7 @@ test('the picture scales with the screen, and takes a drag and a cut where the p
   const onLink = await placeOnLink(link(page, 'A–C'), 0.3);
   await clickAt(page, onLink, { button: 'right' });
   expect((await page.getByRole('menu').boundingBox())!.x).toBeCloseTo(onLink.x, -1);
+  await expect(page.getByRole('menuitem', { name: /^Inspect/ })).toHaveCount(0);
   await page.getByRole('menuitem', { name: /^Cut/ }).first().click();
   await expect(cutLinks(page)).toHaveCount(1);
   await settle(page);
@@ -108,6 +109,13 @@ test('a slider keeps the clicker working, and what it changes is measured', asyn
   await page.keyboard.press('ArrowRight');
   await expect(button(page, 'Go to step 1')).not.toHaveAttribute('aria-current', WORK);
   await expect(slider).toHaveValue(moved);
+});
+
+test('a slider is answered in its own words, with each run’s figure before and after', async ({ page }) => {
+  await visit(page, '?present#/balance-unequal');
+  await page.getByRole('slider', { name: 'Requests' }).press('ArrowRight');
+  await expect(sentence(page)).toContainText(/^Requests 140\/s → .*Result at .*A .*\d → \d.*B .*\d → \d/, WORK);
+  expect(await sizeOf(sentence(page))).toBe(28);
 });
 
 test('a lesson hides its answer until Next, and its sentence gives way to what an action does', async ({ page }) => {

@@ -28,7 +28,7 @@ export function Picture({ session, pair, hasInspector }: Props): ReactNode {
   const writes = useStore(session.store, (state) => isPlayingLesson(state) && hasCode(state));
   const sheet = useShowsParts(session) ? <SystemSheet session={session} /> : null;
   return (
-    <div className="picture">
+    <div className="picture" data-inspector={hasInspector}>
       <RunStages session={session} pair={pair} deferredUi={stageUi} sheet={sheet}>
         <SelectionActions session={session} />
       </RunStages>

@@ -6,7 +6,7 @@ import {
   type LessonStep,
 } from '../../../workers/core/model/presentation/lesson.ts';
 import { keepUnits } from '../../base/i18n/keep-units.tsx';
-import { describeChange } from '../../panels/answer/Change.tsx';
+import { useChangeLabel } from '../../panels/answer/Change.tsx';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
 import type { MenuItem } from '../../base/ui/Menu.tsx';
@@ -77,12 +77,12 @@ type Departure = 'changed' | 'played' | null;
 
 /** Back first returns to a step that the picture has left. */
 function movesOf(controller: LessonController, step: number, departure: Departure) {
-  const { loaded, isRevealed } = controller.store.getState();
-  const isAtEnd = step + 1 === loaded?.plan.length && (isRevealed || !loaded.plan[step]?.answer);
+  const { loaded, isRevealed, solution } = controller.store.getState();
+  const isAtEnd = step + 1 === loaded?.plan.length && !controller.hidesAnswer;
   const back = (): void => void (departure ? controller.goTo(step) : controller.back());
   return {
     next: isAtEnd ? null : () => void controller.next(),
-    back: departure || step > 0 || isRevealed ? back : null,
+    back: departure || step > 0 || isRevealed || solution !== null ? back : null,
     onward: isAtEnd && loaded.next ? <NextLesson lesson={loaded.next} /> : undefined,
   };
 }
@@ -126,10 +126,10 @@ function Sentence({ departure, ...step }: StepProps & { readonly departure: Depa
 /** A step shows one moment, of which figures of the whole run would say nothing. So the picture alone answers a slider. */
 function Moved({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
-  const branch = useStore(session.store, (state) => state.branch);
+  const change = useChangeLabel(session);
   return (
     <>
-      {keepUnits(describeChange(session, branch, null))} <small>{text('present.back-to-step')}</small>
+      {keepUnits(change)} <small>{text('present.back-to-step')}</small>
     </>
   );
 }
@@ -174,9 +174,11 @@ function FinalScore({
 }: StepProps & { readonly save: () => void }): ReactNode {
   const text = useText();
   if (step < loaded.plan.length - 1 || !isGraded(loaded)) return null;
+  const score = <Score session={session} loaded={loaded} responses={responses} />;
+  if (responses.length === 0) return score;
   return (
     <div className="lessonrow lessonscore">
-      <Score session={session} loaded={loaded} responses={responses} />
+      {score}
       <button type="button" className="btn" onClick={save}>
         {text('lesson.result.save')}
       </button>

@@ -10,7 +10,7 @@ import { Keys } from '../../panels/timeline/Transport.tsx';
 import type { Session } from '../../run/state/types.ts';
 import type { ScreenProps } from '../shell/ScenarioScreen.tsx';
 import { setPresenting } from '../routing/presenting.ts';
-import { EventSentence, KeyStepSentence, OutcomeSentence } from './sentences.tsx';
+import { EventSentence, KeyStepSentence, OutcomeSentence, RunAgain } from './sentences.tsx';
 import { Layout } from './Layout.tsx';
 import { useOutcome, type Outcome } from './useOutcome.ts';
 import { usePlayheadTest } from './usePlayheadTest.ts';
@@ -33,7 +33,12 @@ export function PresentedRun(props: ScreenProps): ReactNode {
       next={next}
       back={back}
       exit={{ name: text('present.leave'), leave: () => setPresenting(false) }}
-      sentence={<Sentence session={session} subject={subject} outcome={outcome} />}
+      sentence={
+        <>
+          {typeof subject === 'object' && steps.current === 1 ? <RunAgain session={session} /> : null}
+          <Sentence session={session} subject={subject} outcome={outcome} />
+        </>
+      }
       controls={embedding ? <Playback session={session} /> : undefined}
     />
   );

@@ -1,5 +1,6 @@
-import { useCallback } from 'react';
-import type { BranchAnswer, Followed } from '../../../workers/service/contract.ts';
+import { use, useCallback } from 'react';
+import { useStore } from 'zustand';
+import { isBySlider, type BranchAnswer, type Followed } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import {
   useActionAnswer,
@@ -9,6 +10,7 @@ import {
   type Asked,
 } from '../../panels/answer/useBranchAnswer.ts';
 import { useFollowed } from '../../panels/follow/useFollowed.ts';
+import { CompareContext } from '../../run/session/compare-context.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -49,9 +51,23 @@ export function useOutcome(session: Session): Outcome {
   return { ...answers, shownAt: place?.time ?? 0, show };
 }
 
+export function wasSlid({ store }: Session): boolean {
+  const { branches, branch } = store.getState();
+  return isBySlider(findBranch(branches, branch)?.edit);
+}
+
+/** The side-by-side runs that the latest change has moved by a slider. */
+function useSlid(focused: Session): readonly Session[] {
+  const { pair } = use(CompareContext);
+  // A drag counts as the pair's latest action only once it has ended.
+  const isSliding = useStore(focused.store, (state) => state.isSliding);
+  return (isSliding ? pair?.runs : pair?.lastDone())?.filter(wasSlid) ?? [];
+}
+
 function useAnswers(focused: Session): Answers {
   const runs = useRuns(focused);
-  const asked = useBranchAnswer(runs);
+  const slid = useSlid(focused);
+  const asked = useBranchAnswer(runs, slid);
   useAnswerInStrip(asked, runs[0]!.session);
   const followed = useFollowed(focused);
   const { session, answer, actedIn, isOfPair } = asked;
@@ -72,7 +88,7 @@ function useAnswers(focused: Session): Answers {
       isPending: answers.some((each) => !each.answer),
       actedAt: findBranch(branches, branch)?.forkTime ?? 0,
       inEach: ofActions.map(valueOf),
-      only: alsoActed ? undefined : acted,
+      only: alsoActed || slid.length > 0 ? undefined : acted,
     };
   }
   const value = valueOf(answer);

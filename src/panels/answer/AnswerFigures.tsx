@@ -22,6 +22,9 @@ function metricName(name: string): string {
   return /\d$/.test(formatFigure(name, 1)) ? label : label.replace(/\s*[(（][^()（）]{1,8}[)）]$/u, '');
 }
 
+export const figureLabel = ({ name, label }: ComparedFigure, language: 'en' | 'zh'): string =>
+  label ? textInLanguage(language, label) : metricName(name);
+
 /** Figures, each without and with the action. Figures over different periods have a heading each. */
 export function AnswerFigures({ answer, runs }: Props): ReactNode {
   const { figures, tracks, written, from, until, stoppedAt, shownAt } = answer;
@@ -65,7 +68,7 @@ export function AnswerFigures({ answer, runs }: Props): ReactNode {
             .filter((_figure, at) => periods[at] === heading)
             .map((figure) => (
               <tr key={figure.name} data-wraps={typeof (figure.with ?? figure.without) === 'string'}>
-                <th scope="row">{figure.label ? textInLanguage(language, figure.label) : metricName(figure.name)}</th>
+                <th scope="row">{figureLabel(figure, language)}</th>
                 <td>{cell(figure, figure.without)}</td>
                 <td>
                   <i aria-hidden="true">→</i>

@@ -21,7 +21,8 @@ import { longNames } from '../../run/state/session-names.ts';
 import { asChosen, listLastAction } from '../../run/state/last-action.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useRunName } from '../settings/RunLabel.tsx';
-import { describeDrag } from '../sliders/change-label.ts';
+import { slidersOf } from '../../run/settings/sliders.ts';
+import { describeDrag, useUndeclaredDrag } from '../sliders/change-label.ts';
 import { editLabel } from './edit-label.ts';
 import { useScenarioBefore } from '../../run/session/compare-context.ts';
 import { untouchedBranch } from './perform-suggestion.ts';
@@ -44,7 +45,7 @@ function findButtonLabel(session: Session, branch: BranchId): string | null {
 }
 
 const describeEdit = (before: Scenario, after: Scenario, isDrag: boolean): string =>
-  (isDrag && describeDrag(before, after)) || editLabel(before, after);
+  (isDrag && describeDrag(slidersOf(after), before.parameters, after.parameters)) || editLabel(before, after);
 
 /**
  * A description of the change that has made a branch.
@@ -71,6 +72,12 @@ export function describeChange(
   }
   const removed = findBranch(branches, parent ?? 0)?.interventions.find(({ id }) => id === edit.id);
   return translate('answer.try.without', { action: removed ? actionText(removed.do, longNames(session)) : edit.id });
+}
+
+/** The description of the change that has made the current branch. */
+export function useChangeLabel(session: Session, answer?: Props['answer'], before?: Scenario): string {
+  const branch = useStore(session.store, (state) => state.branch);
+  return useUndeclaredDrag(session, answer?.without) ?? describeChange(session, branch, answer, before);
 }
 
 /** Names the faults that the last edit could not keep, and the new instances that the others spare. */
@@ -113,7 +120,8 @@ export function Change({ runs, session, answer, isOfPair }: Props): ReactNode {
     !scenario.opening.beside && !isSameJson(scenario.source?.document['parts'], other.source?.document['parts']);
   const against = a === text('answer.lacking', { action: b }) ? b : text('answer.against', { a, b });
   const ofPair = areTwoDesigns ? editLabel(scenario, other) : against;
-  const usual = isOfPair ? ofPair : describeChange(session, branch, answer, before);
+  const own = useChangeLabel(session, answer, before);
+  const usual = isOfPair ? ofPair : own;
   const suggested =
     suggestion && changesRun(suggestion) && suggestionLabel(suggestion, scenario, longNames(session), runs.length > 1);
   const undo = (): void => {

@@ -53,8 +53,9 @@ export function useActionAnswer(session: Session, actedIn: readonly Session[]): 
 /**
  * A single run is compared with itself without its last action. Of two runs, B is compared with A, unless the scenario
  * asks about an action in one of them.
+ * @param slid side-by-side runs that are each to be compared with themselves before a slider was moved
  */
-export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
+export function useBranchAnswer(runs: readonly RunOnPage[], slid: readonly Session[] = []): Asked {
   const first = runs[0]!.session;
   const second = runs.at(-1)!.session;
   const { suggestion, opening } = useStore(first.store, ({ info }) => info.scenario);
@@ -68,7 +69,7 @@ export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
   // Compute ahead, once the key steps are there: the answer's events then become the tapes, and are computed only once.
   const shouldCompute = useStore(first.store, (now) => isButtonPressed || Boolean(now.keySteps));
   const acted = useActedIn();
-  const isOwnAction = acted.length > 0 && !(suggestion && changesRun(suggestion));
+  const isOwnAction = slid.length > 0 || (acted.length > 0 && !(suggestion && changesRun(suggestion)));
   const skipsComputing = isOwnAction || hasNothingToAnswer(first, second, shouldCompute);
   const isHidden = hasNothingToAnswer(first, second, isButtonPressed);
   const ask = useCallback(async (): Promise<Result<BranchAnswer | null>> => {
@@ -78,7 +79,7 @@ export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
   }, [session, run, branch, inFirst, isAboutOneRun, before, skipsComputing]);
   const answer = useAsyncAtRest(session, ask);
   const isUnchanged = skipsComputing || isHidden || (isAboutOneRun && branch === 0 && !before);
-  const actedIn = isOwnAction || (answer?.ok && !answer.value?.isSuggested) ? acted : [];
+  const actedIn = isOwnAction || (answer?.ok && !answer.value?.isSuggested) ? [...acted, ...slid] : [];
   return { session, answer: isUnchanged ? NOTHING : answer, isOfPair: !isAboutOneRun, actedIn };
 }
 

@@ -12,7 +12,7 @@ const NAME_LENGTH_MAX = 100;
 
 type Props = { readonly session: Session; readonly loaded: LoadedLesson };
 
-/** The points that `netsplit grade` would give. */
+/** The points that `netsplit grade` would give. Without any response they are only noted, for the lesson's card. */
 export function Score({ session, loaded, responses }: Props & { readonly responses: readonly Response[] }): ReactNode {
   const text = useText();
   const mark = useCallback(
@@ -26,7 +26,7 @@ export function Score({ session, loaded, responses }: Props & { readonly respons
   useEffect(() => {
     if (maximum > 0) updateProgress(session, { score: { points, maximum } });
   }, [session, points, maximum, answer]);
-  if (maximum === 0) return null;
+  if (maximum === 0 || responses.length === 0) return null;
   // A task can be tried again; only the first prediction counts.
   const open = marks
     .filter(({ kind, outcome }) => outcome === 'skipped' || (kind === 'task' && outcome === 'failed'))

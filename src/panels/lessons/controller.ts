@@ -119,20 +119,30 @@ export class LessonController {
     return this.#whenLoaded((loaded) => this.#show(loaded, step));
   }
 
-  /** Shows the answer to the current question, or else goes to the next step. */
+  /** Whether the step is a question whose answer is hidden, or an untouched task whose solution is. */
+  get hidesAnswer(): boolean {
+    const { loaded, isRevealed, verdict, solution } = this.store.getState();
+    const { step } = this.#progress;
+    if (!loaded?.lesson.steps[step]?.task) return Boolean(loaded?.plan[step]?.answer) && !isRevealed;
+    const isUntouched = !verdict && solution === null && !this.#responseTo(step);
+    return isUntouched && !loaded.plan[step]?.problem && !isEmpty(solutionOf(loaded, step));
+  }
+
+  /** Shows the answer or the solution that is hidden, or else goes to the next step. */
   next(): Promise<void> {
     return this.#whenLoaded((loaded) => {
       const { step } = this.#progress;
-      const isAsking = loaded.plan[step]?.answer && !this.store.getState().isRevealed;
-      return isAsking ? this.#reveal(loaded) : this.#show(loaded, step + 1);
+      if (!this.hidesAnswer) return this.#show(loaded, step + 1);
+      return loaded.lesson.steps[step]!.task ? this.#showSolution(loaded) : this.#reveal(loaded);
     });
   }
 
-  /** Hides the answer to the current question, or else goes to the step before. */
+  /** Hides the answer or the solution that is shown, or else goes to the step before. */
   back(): Promise<void> {
-    return this.#whenLoaded((loaded) =>
-      this.#show(loaded, this.#progress.step - (this.store.getState().isRevealed ? 0 : 1)),
-    );
+    return this.#whenLoaded((loaded) => {
+      const { isRevealed, solution } = this.store.getState();
+      return this.#show(loaded, this.#progress.step - (isRevealed || solution !== null ? 0 : 1));
+    });
   }
 
   /** Goes to the beginning of the current task. A point that the task has earned stays. */
@@ -174,12 +184,7 @@ export class LessonController {
 
   /** Shows the lesson's own solution of the current task. */
   showSolution(): Promise<void> {
-    return this.#whenLoaded(async (loaded) => {
-      const { step } = this.#progress;
-      const branch = await this.#showAttempt(loaded, loaded.plan[step]!, solutionOf(loaded, step), false);
-      this.store.setState({ solution: branch });
-      await this.#judge(loaded);
-    });
+    return this.#whenLoaded((loaded) => this.#showSolution(loaded));
   }
 
   /** Returns to the author's run, and to the editor. */
@@ -273,6 +278,13 @@ export class LessonController {
     return { lesson, next, home, plan };
   }
 
+  async #showSolution(loaded: LoadedLesson): Promise<void> {
+    const { step } = this.#progress;
+    const branch = await this.#showAttempt(loaded, loaded.plan[step]!, solutionOf(loaded, step), false);
+    this.store.setState({ solution: branch });
+    await this.#judge(loaded);
+  }
+
   async #reveal(loaded: LoadedLesson): Promise<void> {
     const planned = loaded.plan[this.#progress.step]!;
     const { picked } = this.store.getState();
@@ -323,6 +335,8 @@ export class LessonController {
 
   /** @param given the run's interventions that are not the learner's */
   async #switchTo({ home }: LoadedLesson, run: Attempt, given = run.interventions): Promise<BranchId> {
+    // A slider's result that is still being computed would replace the branch. Before the first step, nothing has a turn.
+    if (this.store.getState().loaded) await this.#session.inTurn(async () => {});
     const { branch } = valueOf(await branchWith(this.#session, home, run));
     this.#session.player.pause();
     this.#noteGiven(branch, given);

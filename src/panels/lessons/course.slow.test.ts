@@ -142,6 +142,17 @@ describe('a task', () => {
     expect((await reopened(session)).store.getState().lesson?.progress.responses).toEqual([]);
   });
 
+  test('that is untouched shows its solution at Next, for no point, and the next step only then', async () => {
+    const session = await atTask();
+    const controller = lessonController(session);
+    await controller.next();
+    await settled(session);
+    expect(controller.store.getState().verdict?.done).toBeTruthy();
+    expect(session.store.getState().lesson?.progress).toMatchObject({ step: task, responses: [] });
+    await controller.next();
+    expect(session.store.getState().lesson?.progress.step).toBe(task + 1);
+  });
+
   test('keeps a failed attempt until one succeeds, and a shown solution does not replace it', async () => {
     const session = await atTask();
     const controller = lessonController(session);
@@ -205,6 +216,22 @@ describe('a task', () => {
     expect(other.player.playhead.event).toBe(session.player.playhead.event);
     expect(lessonController(other).store.getState().verdict?.done).toBeTruthy();
   });
+});
+
+test('a lesson that was saved at another moment than its step’s reopens at the step, with the answer hidden', async () => {
+  const lesson = course.find(({ id }) => id === 'who-leads')!;
+  const session = await opened(sourceOf(lesson));
+  const step = lesson.steps.findIndex(({ question }) => question);
+  const planned = lessonController(session).store.getState().loaded!.plan[step]!;
+  await lessonController(session).goTo(step);
+  await settled(session);
+  const { info, branch } = session.store.getState();
+  const extras = await extrasOf(session, undefined, '');
+  const link = await session.simulator.share(info.run, branch, planned.answer!.event + 1, extras);
+  const other = await opened({ kind: 'link', link: link!, scenario: lesson.scenario });
+  expect(other.store.getState().lesson?.progress.step).toBe(step);
+  expect(other.player.playhead.event).toBe(planned.event);
+  expect(lessonController(other).store.getState().isRevealed).toBe(false);
 });
 
 test('captions give the lesson’s solution to the lesson, and the same action by the learner to the learner', async () => {

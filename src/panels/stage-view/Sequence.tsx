@@ -12,7 +12,7 @@ import { useFrame } from '../../run/state/useFrame.ts';
 import { textWidth } from '../../stage/layout/geometry.ts';
 import { FittedText } from '../shared/FittedText.tsx';
 import type { StageViewProps } from '../shared/stage-view.ts';
-import { chooseLifelines, chooseLines, isRepeat, listItems, type Item } from './sequence-rows.ts';
+import { chooseLifelines, chooseLines, isRepeat, itemsUpTo, listItems, type Item } from './sequence-rows.ts';
 
 /** The room for the names above and the times at the left, and the least width of a lifeline (px). */
 const [HEAD, TIMES, LIFELINE] = [22, 62, 30];
@@ -70,8 +70,8 @@ export function Sequence({ session, view, width, height }: StageViewProps): Reac
   const ofStep = all.filter((node) => lit?.nodes.includes(node));
   const nodes = chooseLifelines(view.nodes ?? all, ofStep, (width - TIMES) / LIFELINE);
   const omitted = all.length - nodes.length;
-  const items = useItems(session, session.player.chunk()).filter(
-    ({ sent, from, to }) => sent <= event && nodes.includes(from) && nodes.includes(to),
+  const items = itemsUpTo(useItems(session, session.player.chunk()), event).filter(
+    ({ from, to }) => nodes.includes(from) && nodes.includes(to),
   );
   const room = Math.max(1, Math.floor((height - HEAD - 6) / ROW_MIN));
   const rows = chooseLines(items, nodes, room, ownSteps && ((item) => ownSteps.some((step) => isOf(step, item))));

@@ -98,6 +98,13 @@ export function listItems(chunk: EventChunk, hidden?: readonly string[]): Item[]
   return [...messages, ...states].sort((a, b) => a.ended - b.ended || a.sent - b.sent);
 }
 
+/** The items up to an event. Messages still in flight stand in the order of their sending, whatever becomes of them. */
+export function itemsUpTo(items: readonly Item[], event: number): Item[] {
+  const flying = items.filter(({ sent, ended }) => sent <= event && ended > event);
+  flying.sort((a, b) => a.sent - b.sent || a.packet!.localeCompare(b.packet!, 'en', { numeric: true }));
+  return [...items.filter(({ ended }) => ended <= event), ...flying];
+}
+
 export const isRepeat = (a: Item, b: Item): boolean => a.from === b.from && a.to === b.to && a.isLost === b.isLost;
 
 /** Like items share a row: a broadcast, the answers to it, a burst, or the same state at several nodes. */

@@ -4,7 +4,7 @@ import { readShort } from '../../../workers/io/scenarios/short/yaml.ts';
 import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
 import type { FamilyViews } from '../../../workers/core/model/presentation/stage-view.ts';
 import { viewOfScenario } from './choose.ts';
-import { chooseLifelines, chooseRows, splitRow, type Item } from './sequence-rows.ts';
+import { chooseLifelines, chooseRows, itemsUpTo, splitRow, type Item } from './sequence-rows.ts';
 import { storyWindow } from './story-window.ts';
 
 const read = (text: string) => readShort(text, registry).scenario;
@@ -56,6 +56,11 @@ const written = (...given: Parameters<typeof chooseRows>): string[] =>
   chooseRows(...given).map(({ items, isAfterGap }) => `${isAfterGap ? '… ' : ''}${items.length} ${items[0]!.label}`);
 
 describe('the rows of a sequence diagram', () => {
+  test('messages in flight keep the order of their sending, also one that will be lost first', () => {
+    const items = [10, 8, 9].map((number, at) => ({ ...message(`${number}`, 'AB', 0, at + 1), packet: `0.${number}` }));
+    expect(itemsUpTo(items, 0).map(({ label }) => label)).toEqual(['8', '9', '10']);
+  });
+
   test('a broadcast takes one row, and its answers another', () => {
     const items = [
       message('Ask', 'AB', 0, 1),

@@ -298,7 +298,6 @@ export class OpenSession implements Session {
     return chunk;
   }
 
-  /** Does `work` once the results of all earlier actions are on the screen. */
   inTurn(work: () => Promise<void>): Promise<void> {
     const { playback } = this.player;
     const attempt = async (): Promise<void> => {

@@ -357,6 +357,8 @@ export interface Session {
    * @param beside the edits for a side-by-side run; by default it repeats this one
    */
   edit(edit: BranchEdit, beside?: readonly BranchEdit[]): Promise<void>;
+  /** Does `work` once the results of all earlier actions are on the screen. */
+  inTurn(work: () => Promise<void>): Promise<void>;
   /** Undo switches to the branch before, and redo switches back. The playhead moves to the action undone or redone. */
   undo(): void;
   redo(): void;

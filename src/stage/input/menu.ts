@@ -65,15 +65,18 @@ function backgroundMenu(context: StageContext, at: Point): Content {
   return { title: translate('stage.network'), items: [add, ...listBackgroundCommands(context.board, at), fit] };
 }
 
-function inspect(context: StageContext, target: Selection): Verb {
-  return {
-    id: 'inspect',
-    name: translate('stage.menu.inspect'),
-    icon: 'eye',
-    shortcut: '↵',
-    separated: true,
-    onSelect: () => context.session.select(target),
-  };
+function inspect(context: StageContext, target: Selection): Verb[] {
+  if (context.root.closest('[data-inspector="false"]')) return [];
+  return [
+    {
+      id: 'inspect',
+      name: translate('stage.menu.inspect'),
+      icon: 'eye',
+      shortcut: '↵',
+      separated: true,
+      onSelect: () => context.session.select(target),
+    },
+  ];
 }
 
 /** The menu item that edits a node's name or a link's cost. */
@@ -139,7 +142,7 @@ function nodeMenu(context: StageContext, node: string): Content {
       writing(context, target),
       addLinkItem(context, node),
     ]),
-    inspect(context, target),
+    ...inspect(context, target),
   ];
   return { title: context.scene().node(node)?.spec.label ?? node, items };
 }
@@ -155,7 +158,7 @@ function linkMenu(context: StageContext, id: string, at: Point): Content {
   const faults = actionsOnLink(link, { position: cutPosition(fraction), from }).map((action) =>
     verbOf(context, action),
   );
-  return { title: endsOf(mark), items: [...faults, writing(context, target), inspect(context, target)] };
+  return { title: endsOf(mark), items: [...faults, writing(context, target), ...inspect(context, target)] };
 }
 
 function packetMenu(context: StageContext, id: string): Content {
@@ -170,7 +173,7 @@ function packetMenu(context: StageContext, id: string): Content {
   };
   const items = [
     ...actionsOn(target, context.frame()).map((action) => verbOf(context, action)),
-    inspect(context, target),
+    ...inspect(context, target),
     ...(session.store.getState().requestOffers?.canFollow ? [follow] : []),
   ];
   const flight = context.frame()?.flights.find((each) => each.packet === id);

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useText } from '../../../base/i18n/text.ts';
-import type { ChartSize } from '../dimensions.ts';
+import { LABEL_HEIGHT, type ChartSize } from '../dimensions.ts';
 import type { Scale } from '../scales.ts';
 
 type Props = {
@@ -41,12 +41,16 @@ type AxisProps = {
 
 /** A labelled line across the chart at each tick. */
 export function ValueAxis({ y, ticks, label, left, right }: AxisProps): ReactNode {
-  return ticks.map((tick) => (
-    <g key={tick}>
-      <path className="axis" d={`M${left} ${y(tick)}H${right}`} />
-      <text className="tick end" x={left - 8} y={y(tick) + 4}>
-        {label(tick)}
-      </text>
-    </g>
-  ));
+  // In a low chart, the labels of all ticks would overprint.
+  const every = ticks.length > 1 ? Math.ceil(LABEL_HEIGHT / Math.abs(y(ticks[1]!) - y(ticks[0]!))) : 1;
+  return ticks
+    .filter((_tick, at) => at % every === 0)
+    .map((tick) => (
+      <g key={tick}>
+        <path className="axis" d={`M${left} ${y(tick)}H${right}`} />
+        <text className="tick end" x={left - 8} y={y(tick) + 4}>
+          {label(tick)}
+        </text>
+      </g>
+    ));
 }

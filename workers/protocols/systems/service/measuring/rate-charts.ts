@@ -65,14 +65,19 @@ const titles = {
   calls: 'service.line.part',
 };
 
-function lineOf(series: Series, second: number): ChartLine {
-  const { measure, part, gaps } = series;
+function lineOf(series: Series, time: Nanoseconds): ChartLine {
+  const { measure, part, gaps, count } = series;
+  const second = Math.floor(time / SECOND);
+  const points = curvesUntil(series, second)[0]?.points ?? [];
+  // The running second is drawn once it has more calls than the one before, or a burst would show only when it is over.
+  const hasRisen = measure === 'calls' && series.second === second && count > (points.at(-1)?.[1] ?? Infinity);
+  const counted = Math.min(second, measure === 'delay' ? series.second + 1 : second) * SECOND;
   return {
     name: part || measure,
     title: { key: titles[measure], args: { part } },
-    points: curvesUntil(series, second)[0]?.points ?? [],
+    points: hasRisen ? [...points, [second * SECOND, count]] : points,
     gaps,
-    until: Math.min(second, measure === 'delay' ? series.second + 1 : second) * SECOND,
+    until: hasRisen ? time : counted,
   };
 }
 
@@ -84,7 +89,7 @@ export const rateCharts: ChartFold<Table<Series>> = {
     if (all.size === 0) return {};
     const chartOf = (id: string, key: string, unit: ChartUnit, ...measures: readonly Measure[]) => {
       const shown = tableValues(all).filter(({ measure }) => measures.includes(measure));
-      const lines = shown.map((series) => lineOf(series, Math.floor(time / SECOND)));
+      const lines = shown.map((series) => lineOf(series, time));
       return { kind: 'lines', id, title: { key }, unit, lines } as const;
     };
     const outcomes = chartOf('outcomes', 'service.chart.outcomes', 'rate', 'done', 'failed');
