@@ -6,7 +6,7 @@ export const texts = {
   'present.back': 'Back',
   'present.back-to-step': 'Back returns to the step’s own values.',
   'present.change': '{change}. ',
-  'present.again': 'Once more, with one change: {change}. ',
+  'present.again': 'Now with this change: {change}. ',
   'present.result': 'Result at {time}: ',
   'present.figure': '{name}: {was} → {now}. ',
   'present.place': 'Step {step} of {steps}',

@@ -5,7 +5,7 @@ export const texts = {
   'present.back': '上一步',
   'present.back-to-step': '按“上一步”可恢复这一步原来的数值。',
   'present.change': '{change}。',
-  'present.again': '改一处再运行：{change}。',
+  'present.again': '现在做了这个改动：{change}。',
   'present.result': '到 {time} 时的结果：',
   'present.figure': '{name} {was} → {now}。',
   'present.place': '第 {step} 步，共 {steps} 步',
