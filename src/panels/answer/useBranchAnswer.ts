@@ -2,6 +2,7 @@ import { useCallback, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Result, BranchAnswer, Compared } from '../../../workers/service/contract.ts';
 import { changesRun } from '../../../workers/core/model/presentation/suggestion.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { useScenarioBefore } from '../../run/session/compare-context.ts';
 import { useActedIn } from '../../run/session/useActedIn.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
@@ -24,6 +25,9 @@ const NOTHING = { ok: true, value: null } as const;
 
 /** The answer itself: null if nothing has been changed, undefined while it is computed or if that has failed. */
 export const valueOf = (answer: Asked['answer']) => (answer?.ok ? answer.value : undefined);
+
+const asksAboutOneRun = ({ suggestion, opening }: Scenario): boolean =>
+  suggestion !== undefined && !suggestion.compares && !!opening.beside;
 
 const isUntouched = (state: SessionState): boolean => state.branch === untouchedBranch(state);
 
@@ -58,8 +62,9 @@ export function useActionAnswer(session: Session, actedIn: readonly Session[]): 
 export function useBranchAnswer(runs: readonly RunOnPage[], slid: readonly Session[] = []): Asked {
   const first = runs[0]!.session;
   const second = runs.at(-1)!.session;
-  const { suggestion, opening } = useStore(first.store, ({ info }) => info.scenario);
-  const isAboutOneRun = first === second || (suggestion !== undefined && !suggestion.compares && !!opening.beside);
+  const scenario = useStore(first.store, ({ info }) => info.scenario);
+  const { suggestion } = scenario;
+  const isAboutOneRun = first === second || asksAboutOneRun(scenario);
   const session = isAboutOneRun && suggestion?.in !== 'B' ? first : second;
   const before = useScenarioBefore();
   // Subscribe to the state that `hasNothingToAnswer` and the request read.
