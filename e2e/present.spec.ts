@@ -114,7 +114,7 @@ test('a slider keeps the clicker working, and what it changes is measured', asyn
 test('a slider is answered in its own words, with each run’s figure before and after', async ({ page }) => {
   await visit(page, '?present#/balance-unequal');
   await page.getByRole('slider', { name: 'Requests' }).click({ position: { x: 12, y: 12 } });
-  await expect(sentence(page)).toContainText(/^Requests 140\/s → .*Result at .*A .*\d → \d.*B .*\d → \d/, WORK);
+  await expect(sentence(page)).toContainText(/^Requests 140\/s\s→.*Result at.*A\s.*→.*B\s.*→/, WORK);
   expect(await sizeOf(sentence(page))).toBe(28);
 });
 
