@@ -83,8 +83,11 @@ function Facts({ answers }: Pick<Outcome, 'answers'>): ReactNode {
     answers.map(({ answer }) => valueOf(answer) ?? { sentences: [], figures: [] }),
     answers.every(({ session }) => wasSlid(session)),
   );
+  const isNamedInA = (figure: ComparedFigure): boolean =>
+    !valueOf(answers[0]!.answer)?.written &&
+    gists[0]!.figures.some((each) => each !== figure && each.name === figure.name);
   const describeFigure = (figure: ComparedFigure): string =>
-    text('present.figure', {
+    text(isNamedInA(figure) ? 'present.same-figure' : 'present.figure', {
       name: figureLabel(figure, language),
       was: formatFigure(figure.name, figure.without!),
       now: formatFigure(figure.name, figure.with!),

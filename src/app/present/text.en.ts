@@ -9,6 +9,7 @@ export const texts = {
   'present.again': 'Now with this change: {change}. ',
   'present.result': 'Result at {time}: ',
   'present.figure': '{name}: {was} → {now}. ',
+  'present.same-figure': '{was} → {now}. ',
   'present.place': 'Step {step} of {steps}',
   'present.go-to': 'Go to step {step}',
   'present.picture': 'Picture',

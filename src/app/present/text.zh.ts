@@ -8,6 +8,7 @@ export const texts = {
   'present.again': '现在做了这个改动：{change}。',
   'present.result': '到 {time} 时的结果：',
   'present.figure': '{name} {was} → {now}。',
+  'present.same-figure': '{was} → {now}。',
   'present.place': '第 {step} 步，共 {steps} 步',
   'present.go-to': '跳到第 {step} 步',
   'present.picture': '图示',
