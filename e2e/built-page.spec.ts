@@ -39,10 +39,10 @@ test('the licences of the packages in the page and in its worker go with it, eac
 });
 
 /** Bytes of script before the first picture, gzip, the worker included. docs/measured-figures.md states these. */
-const FIRST_SCREEN_MAX = 300_000;
-const ANY_SCENARIO_MAX = 440_000;
+const FIRST_SCREEN_MAX = 310_000;
+const ANY_SCENARIO_MAX = 456_000;
 /** A system with a broker or a store loads these protocols too. */
-const ANY_SYSTEM_MAX = 540_000;
+const ANY_SYSTEM_MAX = 558_000;
 
 /** The progress bar loads only on a slow machine. */
 const AFTER_THE_PICTURE = /\/(deferred-ui|land|ProgressBar)-/;

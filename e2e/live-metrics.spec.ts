@@ -28,7 +28,9 @@ test(
   async ({ page }) => {
     await openScenario(page, 'routing-two-cuts', '20s');
     const strip = page.getByRole('region', { name: 'Live metrics' });
-    const [state, reliability] = [/^State/, /^Reliability/].map((name) => strip.locator('[data-figure]', { hasText: name }));
+    const [state, reliability] = [/^State/, /^Reliability/].map((name) =>
+      strip.locator('[data-figure]', { hasText: name }),
+    );
     await expect(state!).toContainText(/(\d+) of \1 failed/);
     await expect(reliability!).toContainText(/Reliability\s*0%/);
     await expect(reliability!).toHaveAttribute('title', /last 1\ss/);
@@ -42,10 +44,7 @@ test(
 
 test('both ends of an outage are lines of what happened', async ({ page }) => {
   await openScenario(page, 'routing-two-cuts', '40s');
-  await page
-    .getByRole('region', { name: 'Live metrics' })
-    .locator('[data-figure=state]')
-    .click();
+  await page.getByRole('region', { name: 'Live metrics' }).locator('[data-figure=state]').click();
   const metrics = page.getByRole('region', { name: 'Metrics', exact: true });
   await expect(metrics).toContainText('The outage ends after 24.2 s');
   await metrics.getByRole('button', { name: /The outage ends/ }).click();

@@ -27,6 +27,12 @@ const keyOf = (path: Path): string => path.findLast((step) => typeof step === 's
 export const mayBeUnlimited = ({ maximum }: Range, key: string): boolean =>
   maximum !== undefined && ['workers', 'connections', 'pool', 'partitions'].includes(key.split('/')[0]!);
 
+/** In the full form a bare number is nanoseconds, which nobody means by `work: 10`. */
+function refuseBareNumber(duration: Json, name: string): void {
+  const bare = typeof duration === 'string' ? readBareNumber(duration) : duration;
+  if (typeof bare === 'number' && bare > 0) throw new ShortError('short.no-unit', { path: name, found: bare });
+}
+
 function plainOne(range: TypedRange, value: Json, path: Path, name: string): Json {
   if (range.type === 'text' || range.type === 'node') {
     return typeof value === 'number' || typeof value === 'boolean' ? String(value) : value;
@@ -34,11 +40,7 @@ function plainOne(range: TypedRange, value: Json, path: Path, name: string): Jso
   if (value === 'unlimited' && mayBeUnlimited(range, keyOf(path))) return range.maximum!;
   const { name: key = keyOf(path) } = range;
   const quantity = quantityOf(range, key);
-  const bare = typeof value === 'string' ? readBareNumber(value) : value;
-  // In the full form a bare number is nanoseconds, which nobody means by `work: 10`.
-  if (quantity === 'duration' && typeof bare === 'number' && bare > 0) {
-    throw new ShortError('short.no-unit', { path: name, found: bare });
-  }
+  if (quantity === 'duration') refuseBareNumber(value, name);
   if (!isNumeric(range) || typeof value !== 'string') return value;
   // Without brackets, `3,1` may be one number or two.
   if (range.list && typeof path.at(-1) === 'string' && /\d[,，]\d/.test(value)) {
