@@ -120,7 +120,11 @@ export function keySteps(page: Page): Locator {
 /** Goes back through all key steps, and then one event forward: to the action, which is the first of them. */
 export async function backToAction(page: Page, back = () => button(page, 'Back').click()): Promise<void> {
   await settle(page);
-  while (await keySteps(page).getByRole('button', { name: 'Back' }).isEnabled()) {
+  while (
+    await keySteps(page)
+      .getByRole('button', { name: /^(Back|上一步)$/ })
+      .isEnabled()
+  ) {
     await back();
     await settle(page);
   }

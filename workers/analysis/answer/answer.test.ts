@@ -194,7 +194,9 @@ parts:
 until: 8s
 `;
     const answered = answerFile(queue, '{ at: 2s, do: { crash: billing } }');
-    expect(answered.sentences.flatMap(({ words }) => words?.['work']?.en ?? [])).toEqual(['messages to billing']);
+    expect(answered.sentences.flatMap(({ words }) => words?.['counts']?.en ?? [])).toEqual([
+      expect.stringContaining('messages to billing'),
+    ]);
     expect([columnOf(answered, 'with')['messages.doneInTime'], answered.until]).toEqual([0, 8e9]);
   });
 
