@@ -28,6 +28,9 @@ export function useOpening(
     const sessions = beside ? [session, beside] : [session];
     let paused: number | null = null;
     let wasBeforeFirst = false;
+    const { runs, opening } = session.store.getState().info.scenario;
+    // A run that opens at its first event may be drawn before it. Getting there is no step of the user's.
+    let awaitsFirst = opening.time === 0 && !(runs && opening.paused);
     const end = (): void => {
       setOver(true);
       if (session.store.getState().reading) session.store.setState({ reading: false });
@@ -35,7 +38,8 @@ export function useOpening(
     const update = (): void => {
       const { event } = session.player.playhead;
       const here = sessions.reduce((sum, { player }) => sum + player.playhead.event, 0);
-      const arrives = wasBeforeFirst && standsAtOpening(session);
+      const arrives = wasBeforeFirst && (standsAtOpening(session) || (awaitsFirst && event === 0));
+      awaitsFirst &&= event === -1;
       const isPlaying = session.store.getState().playing;
       if (event === -1 || isPlaying) setOver(event !== -1);
       else if (paused !== null && here !== paused && !arrives) end();

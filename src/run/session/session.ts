@@ -68,7 +68,7 @@ function prefersStill(): boolean {
 }
 
 /** If the first frame takes longer than this (ms), the network is drawn in its initial state meanwhile. */
-const FIRST_PICTURE = 50;
+const FIRST_PICTURE = 250;
 
 let sessions = 0;
 
