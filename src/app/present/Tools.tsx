@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { useText } from '../../base/i18n/text.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
-import { setPreference } from '../../base/preferences/preferences.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import type { MenuItem } from '../../base/ui/Menu.tsx';
@@ -12,7 +11,7 @@ import { isPlayingLesson } from '../../run/state/lesson.ts';
 import type { Session } from '../../run/state/types.ts';
 import { RequestButton } from '../../stage/RequestButton.tsx';
 import { useHistory } from '../commands/useHistory.ts';
-import { useTheme } from '../shell/Choices.tsx';
+import { useChoiceItems } from '../shell/Choices.tsx';
 import { presenting } from '../routing/presenting.ts';
 
 type Props = { readonly session: Session; readonly items: readonly MenuItem[] };
@@ -52,8 +51,7 @@ export function Tools({ session, items }: Props): ReactNode {
 /** An embed leaves these to its host. */
 function usePageItems({ store }: Session): readonly MenuItem[] {
   const text = useText();
-  const language = useLanguage();
-  const theme = useTheme();
+  const choices = useChoiceItems();
   if (embedding) return [];
   const fullScreen: MenuItem = {
     id: 'full-screen',
@@ -70,18 +68,7 @@ function usePageItems({ store }: Session): readonly MenuItem[] {
       onSelect: () => store.setState({ tool: 'scissors' }),
     },
     ...(document.fullscreenEnabled ? [fullScreen] : []),
-    {
-      id: 'language',
-      name: language === 'en' ? '中文' : 'English',
-      icon: 'right',
-      onSelect: () => setPreference('language', language === 'en' ? 'zh' : 'en'),
-    },
-    {
-      id: 'theme',
-      name: theme.otherName,
-      icon: theme.other === 'dark' ? 'moon' : 'sun',
-      onSelect: () => setPreference('theme', theme.other),
-    },
+    ...choices,
     {
       id: 'animation',
       name: text('animation.title'),

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { BrandMark } from '../../base/ui/icons.tsx';
+import type { MenuItem } from '../../base/ui/Menu.tsx';
 import { useMedia } from '../../base/ui/useMedia.ts';
 import { setPreference, usePreference } from '../../base/preferences/preferences.ts';
 
@@ -39,7 +40,7 @@ export function LanguageButton(): ReactNode {
 }
 
 /** The theme that is not active, and its name. */
-export function useTheme(): { readonly other: 'light' | 'dark'; readonly otherName: string } {
+function useTheme(): { readonly other: 'light' | 'dark'; readonly otherName: string } {
   const text = useText();
   const preferred = usePreference('theme');
   const systemDark = useMedia('(prefers-color-scheme: dark)');
@@ -57,4 +58,24 @@ export function ThemeButton(): ReactNode {
       onClick={() => setPreference('theme', other)}
     />
   );
+}
+
+/** The other language and the other theme, as items of a menu. */
+export function useChoiceItems(): readonly MenuItem[] {
+  const language = useLanguage();
+  const { other, otherName } = useTheme();
+  return [
+    {
+      id: 'language',
+      name: language === 'en' ? '中文' : 'English',
+      icon: 'right',
+      onSelect: () => setPreference('language', language === 'en' ? 'zh' : 'en'),
+    },
+    {
+      id: 'theme',
+      name: otherName,
+      icon: other === 'dark' ? 'moon' : 'sun',
+      onSelect: () => setPreference('theme', other),
+    },
+  ];
 }

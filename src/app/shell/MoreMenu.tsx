@@ -11,7 +11,7 @@ import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import { OpenFileContext } from '../../dialogs/open/OpenFile.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { setPreference, usePreference } from '../../base/preferences/preferences.ts';
-import { useTheme } from './Choices.tsx';
+import { useChoiceItems } from './Choices.tsx';
 import type { CommandActions } from '../commands/commands.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import { lessonItems } from './lesson-items.ts';
@@ -70,7 +70,7 @@ export function MoreMenu({ actions, opened, open, typed }: Props): ReactNode {
   const { session } = actions;
   const text = useText();
   const language = useLanguage();
-  const theme = useTheme();
+  const choices = useChoiceItems();
   const singleKeys = usePreference('singleKeys');
   const phone = useMedia(PHONE);
   const { redo } = useHistory(session);
@@ -97,20 +97,6 @@ export function MoreMenu({ actions, opened, open, typed }: Props): ReactNode {
     },
     { id: 'redo', name: redo.name, icon: 'redo', disabled: !redo.possible, onSelect: () => session.redo() },
     { id: 'restart', name: text('timeline.restart'), icon: 'restart', onSelect: () => session.player.seekEvent(-1) },
-  ];
-  const choices: readonly MenuItem[] = [
-    {
-      id: 'language',
-      name: language === 'en' ? '中文' : 'English',
-      icon: 'right',
-      onSelect: () => setPreference('language', language === 'en' ? 'zh' : 'en'),
-    },
-    {
-      id: 'theme',
-      name: theme.otherName,
-      icon: theme.other === 'dark' ? 'moon' : 'sun',
-      onSelect: () => setPreference('theme', theme.other),
-    },
   ];
   const run = pair && (pair.runs[0] === session ? 'A' : 'B');
   const compareKey = charts ? 'app.compare' : 'app.compare.settings';
