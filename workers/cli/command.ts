@@ -46,6 +46,7 @@ export const examples: { readonly [command: string]: readonly string[] } = {
     'compare before.yaml after.yaml --weak-spots --faults pause --format markdown',
   ],
   'weak-spots': ['weak-spots routing-two-ways', "weak-spots before.yaml --faults crash --expect 'reliability>=99%'"],
+  availability: ['availability design.yaml', "availability design.yaml --expect 'availability>=99.9%' --fixes"],
   report: ['report routing-two-ways --out report.html'],
   explore: [
     'explore paxos-count',
@@ -67,7 +68,9 @@ export const examples: { readonly [command: string]: readonly string[] } = {
 };
 
 const WITHOUT_RESULT = ['show', 'report', 'serve', 'bench'];
-const CHECKING = 'run sweep compare weak-spots report hunt explore replay try grade check maelstrom'.split(' ');
+const CHECKING = 'run sweep compare weak-spots availability report hunt explore replay try grade check maelstrom'.split(
+  ' ',
+);
 
 /** A command gets its arguments and then its options, and returns the exit status. */
 type Action<Args extends unknown[]> = (context: Context, ...args: Args) => Promise<number>;
@@ -291,6 +294,23 @@ function addWeakSpots({ command, lazily }: Adding): void {
     .option('--shard <i/n>', 'try only the i-th of n equal shares of the failures')
     .option('--merge <files...>', 'no search: put the results (--json) of shards together')
     .action(lazily(async () => (await import('./commands/weak-spots/weak-spots.ts')).weakSpots));
+  command(
+    'availability <scenario>',
+    'the share of requests that are on time, given how often the file’s failures happen',
+  )
+    .option('--fixes', 'for a system: seek the smallest change that reaches the goal')
+    .option(
+      '--seeds <range>',
+      'try each failure with these seeds (default: the scenario’s, and more where chance matters)',
+    )
+    .option('--set <name=value>', 'a setting of the scenario; may repeat', repeated)
+    .option(
+      '--expect <condition>',
+      "a goal, such as 'availability>=99.9%'; status 1 if it is missed; may repeat",
+      repeated,
+    )
+    .option('--format <name>', MARKDOWN)
+    .action(lazily(async () => (await import('./commands/weak-spots/availability.ts')).availability));
   withFailureFlags(
     command('report <scenario>', 'writes the weak spots, and the capacity of a system, into one HTML file'),
   )

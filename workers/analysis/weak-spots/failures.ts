@@ -15,7 +15,7 @@ import { answerWithErrors, listPartFailures, type Actions } from './system/fault
 import { findPart, type UnownedFailure } from './system/owners.ts';
 import { getOrInsert } from '../../core/util/map.ts';
 
-type Listed = Actions & { readonly failure: UnownedFailure };
+export type Listed = Actions & { readonly failure: UnownedFailure };
 
 export const SLOW_FACTOR = 10;
 
@@ -29,7 +29,7 @@ function offersWork({ world }: Kernel, node: NodeRecord): boolean {
 }
 
 /** Whether a node is never failed: the loss of a client, or of an end of a probe stream, says nothing of the design. */
-function isExempt(kernel: Kernel, node: NodeRecord): boolean {
+export function isExempt(kernel: Kernel, node: NodeRecord): boolean {
   const saysSo = ({ entry, config }: ProcessRecord) =>
     entry.trials?.isExempt?.(objectIn(config), node.spec.id, kernel.setup.scenario);
   return offersWork(kernel, node) || node.processes.some((index) => saysSo(kernel.world.processes[index]!));
@@ -93,7 +93,7 @@ function kindOfNode({ world, setup }: Kernel, node: NodeRecord): string {
 }
 
 /** Equivalent nodes have the same neighbours and similar traffic, which separates out a busy or an idle node. */
-function groupNodes(kernel: Kernel, nodes: readonly NodeRecord[]): Equals<NodeRecord>[] {
+export function groupNodes(kernel: Kernel, nodes: readonly NodeRecord[]): Equals<NodeRecord>[] {
   const neighboursOf = (node: NodeRecord, other: NodeRecord): string[] =>
     node.links
       .map((link) => otherEnd(kernel.world.links[link]!.spec, node.spec.id))
@@ -111,6 +111,9 @@ function actionsOnNode(kernel: Kernel, record: NodeRecord, fault: SingleFault, d
   return fault === 'slow' ? slowDown(kernel, record) : null;
 }
 
+export const isBroker = ({ world }: Kernel, node: NodeRecord): boolean =>
+  viewsOf(world, node).at(-1)?.glyph === 'broker';
+
 function listNodeFailures(
   kernel: Kernel,
   { id, items: [node, ...others] }: Equals<NodeRecord>,
@@ -119,8 +122,7 @@ function listNodeFailures(
 ): Listed[] {
   const { spec } = node!;
   // Among brokers, "leader" would be taken for the leader of a partition.
-  const isBroker = viewsOf(kernel.world, node).at(-1)?.glyph === 'broker';
-  const kind = !isBroker && leadersOf(kernel.world).includes(spec.id) ? 'leader' : 'node';
+  const kind = !isBroker(kernel, node!) && leadersOf(kernel.world).includes(spec.id) ? 'leader' : 'node';
   const alike = others.map((other) => other.spec.id);
   return faults.flatMap((fault) => {
     const actions = actionsOnNode(kernel, node!, fault, duration);

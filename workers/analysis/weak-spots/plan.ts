@@ -19,7 +19,7 @@ import type { Period } from '../runs/recorder.ts';
 import { outagesSince } from '../../core/model/work/recovery.ts';
 import { forkKernel, type Runnable } from '../runs/run.ts';
 import { withActions } from '../runs/with-actions.ts';
-import { listFailures } from './failures.ts';
+import { listFailures, type Listed } from './failures.ts';
 import { TrialLengths } from './lengths.ts';
 import { DURATION_MAX, listMissed, readParts, runPeriod, runUntil, startKernel } from './period.ts';
 import { withOwners } from './system/owners.ts';
@@ -119,14 +119,16 @@ function measureBaseline(kernel: Kernel, period: Period, { headline }: WorkRepor
   return { unit, deadline, writesRepeated, conditions, work, offered, delayP99Ms, outage, missed } as const;
 }
 
+type ListFailures = (settled: Kernel, duration: Nanoseconds) => readonly Listed[];
+
 function listTrials(
   settled: Kernel,
-  faults: WeakSpotMethod['faults'],
+  list: ListFailures,
   chosen: ReturnType<TrialLengths['choose']>,
   from: Nanoseconds,
 ) {
   const durations = [...new Set(chosen.map(({ duration }) => duration))];
-  const listed = new Map(durations.map((duration) => [duration, listFailures(settled, faults, duration)]));
+  const listed = new Map(durations.map((duration) => [duration, list(settled, duration)]));
   return chosen.map(({ failure, duration, reaction, hasTraffic }, at): FailureTrial => {
     const { fail, between = [], repair, startup } = listed.get(duration)![at]!;
     const reactsAfter = Math.max(reaction, startup ?? 0);
@@ -145,7 +147,7 @@ function listTrials(
 }
 
 /** @throws InputError for a run without ongoing work, and where it halts */
-export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSpotPlan {
+export function planTrials(subject: Runnable, method: WeakSpotMethod, list: ListFailures) {
   const { interventions, horizon } = subject.scenario;
   const kept = interventions.filter(({ at }) => at.time === 0);
   const endless = withActions(kept, 0, listEndlessLoads(subject));
@@ -158,8 +160,8 @@ export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSp
   if (hasRecordedFates || !hasOngoingWork(kernel.folds.subject)) throw fileError('weak-spots.finite');
   const { from, report, earlier } = settle(kernel, horizon);
   if ((earlier.nextTime ?? Infinity) < from) keepSettled(subject, from, earlier);
-  const { faults, duration = chooseDuration(subject, report) } = method;
-  const failures = listFailures(kernel, faults, duration).map(({ failure }) => withOwners(subject.scenario, failure));
+  const { duration = chooseDuration(subject, report) } = method;
+  const failures = list(kernel, duration).map(({ failure }) => withOwners(subject.scenario, failure));
   const settled = forkKernel(kernel);
   const lengths = new TrialLengths(subject, kernel, from, failures);
   const { deadline, work, writesRepeated, conditions, ...found } = measureBaseline(
@@ -169,7 +171,6 @@ export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSp
   );
   const eventsUsually = kernel.world.event - settled.world.event;
   const timeUsually = kernel.world.time - from;
-  if (!found.outage && failures.length === 0) throw fileError('weak-spots.nothing-to-try', { faults: [...faults] });
   const baseline: Baseline = {
     ...found,
     fromMs: from / MILLISECOND,
@@ -178,8 +179,19 @@ export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSp
     isWarmed: atStart.length > endless.length,
     eventsLeftOut: interventions.length - kept.length,
   };
-  const trials = listTrials(settled, faults, found.outage ? [] : lengths.choose(method, duration, deadline), from);
+  const trials = listTrials(settled, list, found.outage ? [] : lengths.choose(method, duration, deadline), from);
   const meanExtraDuration = trials.reduce((sum, trial) => sum + (trial.duration - duration) / trials.length, 0);
   const eventsPerTrial = Math.round(eventsUsually * (1 + meanExtraDuration / timeUsually));
-  return { terms: { baseline, work, deadline, writesRepeated, conditions }, trials, eventsPerTrial };
+  return { terms: { baseline, work, deadline, writesRepeated, conditions }, trials, eventsPerTrial, atStart };
+}
+
+/** @throws InputError as `planTrials` does, and where nothing can fail */
+export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSpotPlan {
+  const { faults } = method;
+  const { terms, trials, eventsPerTrial } = planTrials(subject, method, (kernel, duration) =>
+    listFailures(kernel, faults, duration),
+  );
+  if (!terms.baseline.outage && trials.length === 0)
+    throw fileError('weak-spots.nothing-to-try', { faults: [...faults] });
+  return { terms, trials, eventsPerTrial };
 }

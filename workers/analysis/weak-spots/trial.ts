@@ -69,7 +69,11 @@ export function keepSettled(subject: Runnable, from: Nanoseconds, kernel: Kernel
 }
 
 /** The run up to just before a failure at `from`. */
-function settle(design: Runnable, { interventions, updated }: FailureTrial, from: Nanoseconds): Settled {
+export function settle(
+  design: Runnable,
+  { interventions, updated }: Pick<FailureTrial, 'interventions' | 'updated'>,
+  from: Nanoseconds,
+): Settled {
   const subject = updated ? withSpareNodes(design, updated) : design;
   const known = settledRuns.get(keyOf(subject, from));
   // With the failure ahead of it, the kernel leaves all later entries of its queue alone.
@@ -103,11 +107,11 @@ const roundUp = (time: Nanoseconds, step: Nanoseconds): Nanoseconds => Math.ceil
  * Runs on until the system has stayed well, or patience ends. `recovery` is the time from the repair, or null.
  * @param kernel paused one deadline after the repair
  */
-function awaitRecovery(
+export function awaitRecovery(
   kernel: Kernel,
   { from, to: repair }: Period,
   { deadline, baseline }: TrialTerms,
-  { isReached, duration, isBrief }: FailureTrial,
+  { isReached, duration, isBrief }: Pick<FailureTrial, 'isReached' | 'duration' | 'isBrief'>,
 ) {
   const eventsMax = kernel.world.event + FEW_EVENTS;
   // Kafka, for one, waits 45 s for a consumer's session to end.

@@ -3,7 +3,7 @@
 /** Spellings of a unit, of which the first is written, and its size in the number that a setting stores. */
 export type Units = readonly (readonly [names: string, size: number])[];
 
-const times = (second: number): Units => [
+export const times = (second: number): Units => [
   ['h', 3600 * second],
   ['min', 60 * second],
   ['s', second],
@@ -99,13 +99,18 @@ export function readCount(text: string): number | null {
   return count !== null && Number.isSafeInteger(count) && count >= 0 ? count : null;
 }
 
+/** A number with one of these units, times the unit's size; null for any other text. */
+export function readWithUnit(text: string, known: Units): number | null {
+  const [digits, unit] = splitUnit(text);
+  const size = known.find(([names]) => names.split(' ').includes(unit))?.[1];
+  const number = readDigits(digits, WHOLE_UNIT.test(unit));
+  return number === null || size === undefined ? null : number * size;
+}
+
 /** A number with a unit of this quantity, such as `10Mbit/s`; null for any other text. */
 export function readQuantity(text: string, quantity: Quantity): number | null {
-  const [digits, unit] = splitUnit(text);
-  const size = units[quantity].find(([names]) => names.split(' ').includes(unit))?.[1];
-  const number = readDigits(digits, WHOLE_UNIT.test(unit));
-  if (number === null || size === undefined) return null;
-  const value = number * size;
+  const value = readWithUnit(text, units[quantity]);
+  if (value === null) return null;
   // Rounding removes the floating-point error, so that 7% is exactly 0.07.
   return (quantity === 'duration' ? Math.round(value) : Number(value.toPrecision(15))) + 0;
 }

@@ -44,6 +44,7 @@ const forPage = within(
   'workers/service/contract.ts',
   'workers/io/scenarios/search.ts',
   'workers/io/members',
+  'workers/analysis/availability/report',
   'workers/analysis/diagram',
   'workers/analysis/runs/effect',
   'workers/analysis/sweep/report',
@@ -63,7 +64,7 @@ export const rules: readonly Rule[] = [
     allows: ({ target }) => !/^(react|react-dom|zustand|d3(-.*)?)(\/|$)/.test(target),
   },
   {
-    says: 'src/ knows of workers/ only contract.ts, model/, io/members/, the search, the report of a sweep or of weak spots, and a protocol’s view.ts, controls.ts, text.*.ts, scenarios.ts, and the course: ask the worker for the rest',
+    says: 'src/ knows of workers/ only contract.ts, model/, io/members/, the search, the report of a sweep, of weak spots or of availability, and a protocol’s view.ts, controls.ts, text.*.ts, scenarios.ts, and the course: ask the worker for the rest',
     applies: product(within('src')),
     allows: ({ kind, target, specifier }) =>
       kind !== 'file' ||

@@ -189,6 +189,7 @@ export function shortSchema(registry: Registry): JsonObject {
       clients: { anyOf: [{ type: 'integer', minimum: 0 }, objectOf(propertiesOf(clientKeys))] },
       run: oneOrList(reference('run')),
       events: oneOrList({ allOf: [reference('event'), { type: 'object', required: ['at'] }] }),
+      failures: oneOrList({ type: 'object', properties: { every: name, for: name }, required: ['every'] }),
       expect: oneOrList({ type: 'string' }),
       positions: tableOf({ ...listOf({ type: 'number' }), minItems: 2, maxItems: 2 }),
       accept: oneOrList({ anyOf: [name, listOf(name)] }),

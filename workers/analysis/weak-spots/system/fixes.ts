@@ -116,7 +116,7 @@ class Search {
 const helps = (before: Spot, after: Spot, harm = harmOf(after)): boolean =>
   harm <= HELPS * harmOf(before) || (lostShareOf(before) > 0 && lostShareOf(after) === 0) || sparesGroup(before, after);
 
-function listSettings(remedies: readonly Remedy[]): (readonly [name: string, value: string])[] {
+export function listSettings(remedies: readonly Remedy[]): (readonly [name: string, value: string])[] {
   return remedies.flatMap(({ set }) => Object.entries(set).map(([name, value]) => [name, String(value)] as const));
 }
 
@@ -188,11 +188,21 @@ function harmsHealthyRun(original: Search, changed: Search, forMs = 0): boolean 
   );
 }
 
-function describeFix(remedies: readonly Remedy[], before: Spot, after: Spot): Omit<Fix, 'note'> {
-  const title = inEachLanguage((text) => {
+export function nameRemedies(remedies: readonly Remedy[]): Fix['title'] {
+  return inEachLanguage((text) => {
     const joined = remedies.map(({ title: { key, slots } }) => text(key, slots)).join(text('join.fixes'));
     return joined[0]!.toUpperCase() + joined.slice(1);
   });
+}
+
+/** The remedies' own notes and some further ones, each once. */
+export function describeNotes(remedies: readonly Remedy[], further: readonly Clause[]): Fix['note'] {
+  const notes = [...remedies.flatMap(({ note }) => note ?? []), ...further];
+  return joinClauses([...new Map(notes.map((each) => [joinClauses([[each]]).en, [each]])).values()]);
+}
+
+function describeFix(remedies: readonly Remedy[], before: Spot, after: Spot): Omit<Fix, 'note'> {
+  const title = nameRemedies(remedies);
   return {
     text: title.en,
     title,
@@ -205,7 +215,7 @@ function describeFix(remedies: readonly Remedy[], before: Spot, after: Spot): Om
   };
 }
 
-function describeEdit(before: Scenario, after: Scenario) {
+export function describeEdit(before: Scenario, after: Scenario) {
   const design = writeShort(after.source!);
   const linesOf = (text: string): string => `${normalised(text).trimEnd()}\n`;
   const options = { context: 0, ignoreWhitespace: true };
@@ -240,6 +250,11 @@ export class FixFinder {
   constructor(subject: Runnable, method: WeakSpotMethod) {
     this.#subject = subject;
     this.#method = method;
+  }
+
+  /** @returns null where the changed design is refused */
+  change(remedies: readonly Remedy[]): Scenario | null {
+    return unlessInvalid(() => withRemedies(this.#subject, remedies, this.#subject.scenario.seed));
   }
 
   /** @returns null where the changed design is refused, as when the file's events name an instance that is renamed */
@@ -361,13 +376,25 @@ export class FixFinder {
       } else {
         offered.push(remedies);
         const risks = listRisks(design, expansionOf(changed, this.#subject.registry)!.parts, remedies);
-        const notes = [...remedies.flatMap(({ note }) => note ?? []), ...risks, ...this.#listCosts(remedies, spot)];
-        const note = joinClauses([...new Map(notes.map((each) => [joinClauses([[each]]).en, [each]])).values()]);
+        const note = describeNotes(remedies, [...risks, ...this.#listCosts(remedies, spot)]);
         fixes.push({ ...checked, note, ...describeEdit(this.#subject.scenario, changed) });
       }
     }
     return { fixes, rejected };
   }
+}
+
+/** What remedies need to know of a design, for each of its spots. */
+export function describeDesign({ subject, plan }: Search): (spot: Spot) => Design {
+  const { scenario, registry } = subject;
+  const { parts } = expansionOf(scenario, registry)!;
+  const healthy = measureHealthyRun(subject, plan);
+  const written = objectIn(scenario.source!.document['parts']);
+  const regions = plan.trials.flatMap(({ failure }) => (failure.kind === 'region' ? failure.target : []));
+  return ({ findings }) => {
+    const lateAfter = Math.round(findings[0]?.lateAfterMs ?? Infinity) * MILLISECOND;
+    return { parts, written, healthy, regions, lateAfter };
+  };
 }
 
 /**
@@ -380,11 +407,6 @@ export function findFixes(subject: Runnable, method: WeakSpotMethod, spots: read
   const finder = new FixFinder(subject, method);
   const first = parts.length > 0 && spots[0] && finder.search([], spots[0].seed);
   if (!first) return spots.map(() => ({ fixes: [], rejected: [] }));
-  const healthy = measureHealthyRun(first.subject, first.plan);
-  const written = objectIn(scenario.source!.document['parts']);
-  const regions = first.plan.trials.flatMap(({ failure }) => (failure.kind === 'region' ? failure.target : []));
-  return spots.map((spot) => {
-    const lateAfter = Math.round(spot.findings[0]?.lateAfterMs ?? Infinity) * MILLISECOND;
-    return finder.find({ parts, written, healthy, regions, lateAfter }, spot);
-  });
+  const designAt = describeDesign(first);
+  return spots.map((spot) => finder.find(designAt(spot), spot));
 }

@@ -9,7 +9,8 @@ import { huntSeed } from '../../../analysis/hunt/hunt.ts';
 import type { SeedOutcome, Test } from '../../maelstrom/test.ts';
 import { measure } from '../../../analysis/sweep/measure.ts';
 import type { FurtherTerms } from '../../../analysis/weak-spots/further-trials.ts';
-import type { Spot, FailureTrial, TrialTerms, WeakSpotMethod } from '../../../core/contract/weak-spots.ts';
+import type { AvailabilityPlan, AvailabilityTrial } from '../../../core/contract/availability.ts';
+import type { Spot, Failure, FailureTrial, TrialTerms, WeakSpotMethod } from '../../../core/contract/weak-spots.ts';
 import type { HuntOutcome, SweepMethod } from '../../../service/contract.ts';
 import type { FaultKind } from '../../../core/model/fault.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
@@ -66,6 +67,18 @@ function methodsOf(catalog: Catalog) {
       const { findFixes } = await import('../../../analysis/weak-spots/system/fixes.ts');
       return findFixes({ scenario, registry: await registryFor(scenario, catalog) }, method, spots);
     },
+    planAvailability: async (scenario: Scenario) => {
+      const { planAvailability } = await import('../../../analysis/availability/plan.ts');
+      return planAvailability({ scenario, registry: await registryFor(scenario, catalog) });
+    },
+    sampleTrial: async (scenario: Scenario, plan: AvailabilityPlan, trial: AvailabilityTrial) => {
+      const { sampleTrial } = await import('../../../analysis/availability/trial.ts');
+      return sampleTrial({ scenario, registry: await registryFor(scenario, catalog) }, plan, trial);
+    },
+    listChanges: async (original: Scenario, scenario: Scenario, failure: Failure | null) => {
+      const { listChanges } = await import('../../../analysis/availability/changes.ts');
+      return listChanges({ scenario, registry: await registryFor(scenario, catalog) }, original, failure);
+    },
     /** Runs a test of Maelstrom with each seed. */
     async test(test: Test, seeds: readonly number[], report: Report<SeedOutcome> = workerpool.workerEmit) {
       const { registryOfTest, trySeed } = await import('../../maelstrom/test.ts');
@@ -104,6 +117,9 @@ export function threads(script: string): WorkerPool {
     tryFailure: async (...args) => pool.exec('tryFailure', args),
     tryFurtherSeeds: async (...args) => pool.exec('tryFurtherSeeds', args),
     findFixes: async (...args) => pool.exec('findFixes', args),
+    planAvailability: async (...args) => pool.exec('planAvailability', args),
+    sampleTrial: async (...args) => pool.exec('sampleTrial', args),
+    listChanges: async (...args) => pool.exec('listChanges', args),
     test: async (test, seeds, report) => pool.exec('test', [test, seeds], { on: report }),
     shrinkTest: async (...args) => pool.exec('shrinkTest', args),
     async end() {

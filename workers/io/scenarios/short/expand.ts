@@ -26,6 +26,8 @@ import { readSliders } from './sliders.ts';
 import { readSuggestion } from './suggestion.ts';
 import { transportOf } from './transport.ts';
 import { readSettings } from './values.ts';
+import { isGoal } from '../../../core/model/stated-failures.ts';
+import { checkFailures } from './failures.ts';
 import { checkAccepted } from './accept.ts';
 import { checkPositions } from './positions.ts';
 import { listPartNodes } from './part-nodes.ts';
@@ -88,6 +90,7 @@ const OTHER_KEYS = [
   ...NETWORK_KEYS,
   ...TEXT_KEYS,
   'events',
+  'failures',
   'workload',
   'bugs',
   'expect',
@@ -331,7 +334,7 @@ function readExpectations(reader: Reader, given: Json | undefined, draft: Scenar
 function readBugsAndExpectations(reader: Reader, document: JsonObject, draft: Scenario, registry: Registry) {
   const switches = bugsOf(draft, registry);
   const bugs = itemsOf(document['bugs'], ['bugs']).flatMap(([bug, path]) => reader.choice(bug, path, switches) ?? []);
-  const expect = readExpectations(reader, document['expect'], draft, registry);
+  const expect = readExpectations(reader, document['expect'], draft, registry).filter((text) => !isGoal(text));
   return { bugs, ...(expect.length > 0 && { expect }) };
 }
 
@@ -349,7 +352,16 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   const processes = withClients(reader, running.processes, clients, names, registry);
   const opening = readSettings(reader, openingKeys, document['opening'], ['opening'], names);
   checkFormats(reader, { ...plain, ...opening });
-  const context = { reader, names, links, processes, registry, parts: system && new PartChanges(system, registry) };
+  const contextOf = () => ({
+    reader,
+    names,
+    links,
+    processes,
+    registry,
+    parts: system && new PartChanges(system, registry),
+  });
+  checkFailures(reader, document['failures'], contextOf);
+  const context = contextOf();
   const events = readEvents(document['events'], context);
   const workload = hasOwnRequests(document)
     ? [...(system?.workload ?? []), ...readWorkload(document['workload'], context)]

@@ -1,4 +1,5 @@
 /** Writes any scenario in the short form. Each key gets the shortest spelling that expands to the same run. */
+import { listGoals } from '../../../core/model/stated-failures.ts';
 import { writtenSliders } from '../../../core/model/presentation/slider.ts';
 import { generalParameters } from '../general-settings.ts';
 import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
@@ -257,7 +258,7 @@ export function shortened(scenario: Scenario, registry: Registry, earlier?: Sour
     ...expanded.source.document,
     ...(seed !== undefined && { seed }),
     ...(bugs && { bugs }),
-    ...(expect && { expect }),
+    ...(expect && { expect: [...expect, ...listGoals(expanded.source.document)] }),
     ...(interventions && { events: eventsOf(interventions, (action) => ({ do: action })) }),
     ...((horizon !== undefined || interventions) && writtenEnd(scenario)),
   };

@@ -215,6 +215,10 @@ const plain = {
     '{path} is {found}; a branch leaves one that was made before it: a whole number up to {maximum} is expected.',
   'scenario.target': '{path} does not include the node or link that “do” names.',
   'recording.branch': '{path} is {found}; the recording has branches 0 to {maximum}.',
+  'availability.no-failures':
+    'Availability needs to know how often things fail, and for how long. Add your own figures to the file, in this form: {example}',
+  'availability.no-requests':
+    'Availability is a share of requests or messages, and this scenario has no steady “rate” of them.',
   'weak-spots.finite':
     'Weak spots are measured on ongoing requests, messages or probes, and this scenario has none: it does one job and ends.',
   'weak-spots.no-work':

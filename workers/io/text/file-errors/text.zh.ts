@@ -187,6 +187,9 @@ const plain: Plain = {
   'recording.parent': '{path} 是 {found}；分叉的来源必须是更早创建的分叉，应当是不大于 {maximum} 的整数。',
   'scenario.target': '{path} 不包含“do”所指的节点或链路。',
   'recording.branch': '{path} 是 {found}，这份录像的分叉编号是 0 到 {maximum}。',
+  'availability.no-failures':
+    '计算可用性需要知道各种故障多久发生一次、持续多久。请按这种格式写入你自己的数据：{example}',
+  'availability.no-requests': '可用性按请求或消息的比例计算，而这个场景没有持续的请求速率（rate）。',
   'weak-spots.finite': '薄弱点要用持续的请求、消息或探测包来衡量，而这个场景做完一件事就结束了。',
   'weak-spots.no-work':
     '薄弱点要用持续的请求、消息或探测包来衡量，而这个场景的流量没有从 {from} 持续到 {to}；如果客户端回放的是一小段记录，请改为给它设定“rate”。',

@@ -87,6 +87,8 @@ export const texts = {
     '{path} lists times with their units, as in “0s; 1.5s”; a file is given by --set PART.trace=@FILE, or under Settings.',
   'short.structured': '{name} has several values of its own, so it can be set only in the file.',
   'short.run-by-parts': 'The parts run {protocol} already; leave it out of "run", and set it on the part.',
+  'short.period': '{path} is {found}; a time above 0 is expected, such as 90s, 20min, 2h, 30d or 1y.',
+  'short.never-up': '{path} must be shorter than “every”, the time from one start to the next.',
   'short.overlap':
     '{path} changes the same thing as {other}, whose “for” is not over. Move one of them, or end them with events of their own.',
   'short.expansion': 'The aliases up to this one stand for more than {maximum} characters, which is too much to read.',
