@@ -1,17 +1,12 @@
 /** Chooses the one or two facts of a general answer that Present has room for. Pure. */
 import {
   formatFigure,
-  type AnswerSentence,
   type ComparedFigure,
   type RunDifference,
+  type Statement,
 } from '../../../workers/core/model/presentation/answer.ts';
 
 export type Gist = Pick<RunDifference, 'sentences' | 'figures'>;
-
-/** A check or an ignored setting matters more than any figure. */
-const URGENT = /^answer\.(ignored|check\.(fails|mended))$/;
-/** The figures say the same in fewer words. */
-const COUNTED = /^answer\.(condition|counts|work|outage|check\.same|nothing)/;
 
 /** The ends of the names of the figures that follow those of harm, in this order. */
 const LESSER = ['delayMeanMs', 'outageMs', 'doneInTime', 'pending'];
@@ -29,13 +24,14 @@ function weightOf({ name, without, with: now }: ComparedFigure): number {
 const rankFigures = ({ figures }: Gist): ComparedFigure[] =>
   figures.filter(hasChanged).sort((a, b) => weightOf(b) - weightOf(a));
 
-const isUnchanged = ({ key }: AnswerSentence): boolean => key === 'answer.unchanged';
+/** A check or an ignored setting matters more than any figure. */
+const isUrgent = ({ about }: Statement): boolean => about === 'check' || about === 'setting';
 
-/** The protocol's result, if it is news. After a slider, it has to name its value before. */
-function findResult({ sentences }: Gist, isOfSlider: boolean): AnswerSentence | undefined {
-  if (sentences.some(isUnchanged)) return undefined;
-  return sentences.find(({ key, args }) => !COUNTED.test(key) && (!isOfSlider || 'before' in args));
-}
+const isUnchanged = ({ about }: Statement): boolean => about === 'unchanged';
+
+/** The protocol's result. After a slider, it has to name its value before. */
+const findResult = ({ sentences }: Gist, isOfSlider: boolean): Statement | undefined =>
+  sentences.find(({ about, args }) => about === 'result' && (!isOfSlider || 'before' in args));
 
 /** One gist for each answer. Two runs have one fact each, the same figure if possible. */
 export function chooseGists(answers: readonly Gist[], isOfSlider: boolean): Gist[] {
@@ -43,7 +39,7 @@ export function chooseGists(answers: readonly Gist[], isOfSlider: boolean): Gist
   const ranked = answers.map(rankFigures);
   const common = ranked[0]?.find(({ name }) => ranked.every((own) => own.some((each) => each.name === name)));
   return answers.map((answer, at) => {
-    const urgent = answer.sentences.find(({ key }) => URGENT.test(key));
+    const urgent = answer.sentences.find(isUrgent);
     const lead = urgent ?? (room === 1 && common ? undefined : findResult(answer, isOfSlider));
     const figures = ranked[at]!.toSorted((a, b) => Number(b.name === common?.name) - Number(a.name === common?.name));
     if (lead) return { sentences: [lead], figures: figures.slice(0, room - 1) };

@@ -2,16 +2,16 @@ import type { Configure } from '../../../workers/core/model/intervention.ts';
 import type { StepText } from '../../../workers/service/contract.ts';
 import type { DisplayNames } from '../../base/i18n/names.ts';
 import { currentLanguage, hasText, translate } from '../../base/i18n/text.ts';
-import { actionLabel } from '../../run/interventions/sentences.ts';
+import { actionLabel, settingKind } from '../../run/interventions/sentences.ts';
 
 /** The same change of a setting at one or more nodes, in the words of the inspector. Null if the setting has none. */
 function changeText(changes: readonly Configure[], names: DisplayNames): string | null {
-  const label = changes[0] && actionLabel(changes[0]);
-  if (!label) return null;
+  const [first] = changes;
+  if (!first) return null;
   const nodes = changes.flatMap(({ node }) => node ?? []);
-  const kind = label.key === 'action.set' && nodes.length > 0 ? 'set-at' : label.key.replace('action.', '');
-  const key = `key-steps.${kind}`;
-  return hasText(key) ? translate(key, { ...label.args, nodes }, names) : null;
+  const kind = settingKind(first);
+  const key = `key-steps.${kind === 'set' && nodes.length > 0 ? 'set-at' : kind}`;
+  return hasText(key) ? translate(key, { ...actionLabel(first).args, nodes }, names) : null;
 }
 
 /** A key step's sentence or reason in the current language. Empty where there is none. */

@@ -230,7 +230,7 @@ function directionText(set: Partial<LinkDirection>): string {
  * - `set`: a single setting with a translated name changes.
  * - `configure`: any other change.
  */
-function settingKind({ node, set, of }: Configure): string {
+export function settingKind({ node, set, of }: Configure): string {
   const [setting, ...others] = Object.entries(set);
   if (!setting || others.length > 0) return 'configure';
   const [name, value] = setting;

@@ -101,7 +101,7 @@ parts:
 
   test('an algorithm that falls silent says so, although its nodes show the same', () => {
     const { sentences } = answerBuiltin('algorithm-chord', { at: 5e6, do: [{ kind: 'crash', node: 'N42' }] });
-    expect(sentences.at(-1)).toEqual({ key: 'answer.ends-early', args: { now: 0, before: 10 } });
+    expect(sentences.at(-1)).toEqual({ key: 'answer.ends-early', args: { now: 0, before: 10 }, about: 'result' });
   });
 
   test('a slower service is told by its delay, and an overloaded one by its failures', () => {
@@ -113,10 +113,12 @@ parts:
     const ends = { from: 'STTL', to: 'NYCM' };
     expect(answerBuiltin('routing-abilene', cuts('DNVR-KSCY')).sentences[0]).toEqual({
       key: 'answer.route.via',
+      about: 'result',
       args: { ...ends, via: 'HSTN' },
     });
     expect(answerBuiltin('routing-abilene', cuts('ATLA-HSTN', 'IPLS-KSCY')).sentences[0]).toEqual({
       key: 'answer.route.none',
+      about: 'result',
       args: ends,
     });
   });
@@ -244,7 +246,11 @@ until: 25s
 
   test('a check that fails comes before all else', () => {
     const { sentences } = answerBuiltin('algorithm-flooding', { bugs: ['forgets'] });
-    expect(sentences[0]).toEqual({ key: 'answer.check.fails', args: { violation: 'each node forwards once' } });
+    expect(sentences[0]).toEqual({
+      key: 'answer.check.fails',
+      args: { violation: 'each node forwards once' },
+      about: 'check',
+    });
   });
 });
 

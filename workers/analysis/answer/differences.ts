@@ -7,7 +7,12 @@ import {
   identifyCondition,
   type ConditionPeriod,
 } from '../../core/model/condition.ts';
-import { formatFigure, type AnswerSentence, type RunDifference } from '../../core/model/presentation/answer.ts';
+import {
+  formatFigure,
+  type AnswerSentence,
+  type RunDifference,
+  type Statement,
+} from '../../core/model/presentation/answer.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import { findRecovery } from '../../core/model/work/recovery.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
@@ -15,7 +20,7 @@ import { findUnmetNeed } from '../runs/changed-settings.ts';
 import { findEffect, isNotable } from '../runs/effect/effect.ts';
 import { formatDelay, nameUnit } from '../runs/effect/words.ts';
 import { listFailedChecks } from '../runs/recorder.ts';
-import { tellFixedServer, tellLostLeaders, tellResults, tellSender } from './result.ts';
+import { stateAbout, tellFixedServer, tellLostLeaders, tellResults, tellSender } from './result.ts';
 import type { RunWatch } from './run-watch.ts';
 import { listRows } from './table.ts';
 import { readWork, type TwoRuns } from './two-runs.ts';
@@ -23,12 +28,15 @@ import { describeSameWork, describeWork } from './work.ts';
 
 const CONDITIONS_SHOWN = 3;
 
-function describeChecks({ broken: [broken], mended: [mended] }: Effect, runs: TwoRuns): AnswerSentence[] {
-  if (broken !== undefined) return [{ key: 'answer.check.fails', args: { violation: broken } }];
+function describeChecks({ broken: [broken], mended: [mended] }: Effect, runs: TwoRuns): Statement[] {
+  if (broken !== undefined) return [{ key: 'answer.check.fails', args: { violation: broken }, about: 'check' }];
   // A check that failed before the change belongs to an earlier action.
   const [failed] = listFailedChecks(runs.with.kernel, runs.from);
   const state = (key: AnswerSentence['key'], violation?: string) => (violation ? [{ key, args: { violation } }] : []);
-  return [...state('answer.check.mended', mended), ...state('answer.check.same', failed)];
+  return [
+    ...stateAbout('check', state('answer.check.mended', mended)),
+    ...stateAbout('unchanged', state('answer.check.same', failed)),
+  ];
 }
 
 /** The conditions that only the changed run has: of each kind at a part the last, and one of every kind first. */
@@ -87,11 +95,11 @@ function describeOutage({ without, with: changed, from, until }: TwoRuns): Answe
 const packetsSent = ({ world }: Kernel): number[] => world.nodes.map(({ sent }) => sent);
 
 /** Says that a changed setting is ignored, if its protocol warns so and every node sends as many packets as before. */
-function describeIgnored({ from, without, with: { kernel } }: TwoRuns): AnswerSentence | null {
+function describeIgnored({ from, without, with: { kernel } }: TwoRuns): Statement | null {
   if (!isSameJson(packetsSent(kernel), packetsSent(without.kernel))) return null;
   const action = kernel.setup.interventions.findLast(({ at }) => at.time === from);
   const needs = action && findUnmetNeed(action, kernel.setup);
-  return needs ? { key: 'answer.ignored', args: { needs } } : null;
+  return needs ? { key: 'answer.ignored', args: { needs }, about: 'setting' } : null;
 }
 
 /** The worst outcome of which the changed run has more. */
@@ -109,7 +117,7 @@ export function describeDifferences(runs: TwoRuns): Pick<RunDifference, 'sentenc
   const effect = findEffect(without, changed);
   const { findings } = effect;
   const counts = describeWork(findings);
-  const work = counts.length > 0 ? counts : describeEnd(runs);
+  const work = counts.length > 0 ? stateAbout('work', counts) : stateAbout('result', describeEnd(runs));
   const isChanged = work.length > 0;
   const isIdle = findings.length > 0 && findings.every((each) => each.with.offered + each.without.offered === 0);
   // Nodes that seek agreement have a result without any work. Other results would seem to have been tried.
@@ -117,13 +125,13 @@ export function describeDifferences(runs: TwoRuns): Pick<RunDifference, 'sentenc
   const sentences = [
     describeChecks(effect, runs),
     tellResults(runs, !agreement && (counts.length > 0 || isIdle)),
-    [tellLostLeaders(runs), isChanged ? tellFixedServer(runs) : null, tellSender(runs)].filter((each) => each !== null),
-    describeConditions(runs),
-    isChanged ? work : isIdle && agreement ? [] : describeSameWork(findings),
-    describeOutage(runs),
+    stateAbout('result', [tellLostLeaders(runs), isChanged ? tellFixedServer(runs) : null, tellSender(runs)]),
+    stateAbout('condition', describeConditions(runs)),
+    isChanged || (isIdle && agreement) ? work : stateAbout('work', describeSameWork(findings)),
+    stateAbout('work', describeOutage(runs)),
   ].flat();
   return {
-    sentences: sentences.length > 0 ? sentences : [{ key: 'answer.nothing', args: {} }],
+    sentences: sentences.length > 0 ? sentences : [{ key: 'answer.nothing', args: {}, about: 'unchanged' }],
     figures: listRows(runs, findings),
     worse: findWorse(findings),
   };

@@ -2,7 +2,7 @@
 import { splitIntoClusters, type ClusterEntry } from '../../core/kernel/clusters.ts';
 import { protocolsOf } from '../../core/kernel/protocols.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import type { AnswerSentence } from '../../core/model/presentation/answer.ts';
+import type { AnswerSentence, Statement, Topic } from '../../core/model/presentation/answer.ts';
 import { hasLeadersAbove } from '../../core/model/presentation/layers.ts';
 import type { RunEnd } from '../../core/model/result.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
@@ -16,6 +16,9 @@ import { readAgreement, type RunWatch } from './run-watch.ts';
 import type { TwoRuns } from './two-runs.ts';
 
 const RESULTS_SHOWN = 2;
+
+export const stateAbout = (about: Topic, sentences: readonly (AnswerSentence | null)[]): Statement[] =>
+  sentences.flatMap((sentence) => (sentence ? { ...sentence, about } : []));
 
 /** Entries are made anew for each reader, so a cluster is recognised by its protocol and its first node. */
 function isSameCluster(a: ClusterEntry, b: ClusterEntry | undefined): boolean {
@@ -140,16 +143,16 @@ function listResults(changed: Kernel, unchanged: Kernel, until: Nanoseconds) {
  * The results that have changed, or else the unchanged one of the highest protocol, which is said to be unchanged.
  * @param onlyNews leaves an unchanged result out, where it would be taken for this change's doing
  */
-export function tellResults(runs: TwoRuns, onlyNews = false): AnswerSentence[] {
+export function tellResults(runs: TwoRuns, onlyNews = false): Statement[] {
   const results = listResults(runs.with.kernel, runs.without.kernel, runs.until);
   const news = results.flatMap(({ sentence, isUnchanged }) => (sentence && !isUnchanged ? sentence : []));
   const member = tellNewMember(runs) ?? (news.length === 0 && tellTakeover(runs));
   if (member) news.unshift(member);
-  if (news.length > 0) return news.slice(0, RESULTS_SHOWN);
+  if (news.length > 0) return stateAbout('result', news.slice(0, RESULTS_SHOWN));
   const node = findNewMember(runs);
-  if (node) return [{ key: 'answer.joined', args: { node } }];
+  if (node) return [{ key: 'answer.joined', args: { node }, about: 'result' }];
   const unchanged = results[0]?.sentence;
-  if (!unchanged) return tellRoutes(runs);
+  if (!unchanged) return stateAbout('result', tellRoutes(runs));
   if (onlyNews) return [];
-  return unchanged.comparesRuns ? [unchanged] : [unchanged, { key: 'answer.unchanged', args: {} }];
+  return stateAbout('unchanged', [unchanged, unchanged.comparesRuns ? null : { key: 'answer.unchanged', args: {} }]);
 }

@@ -381,7 +381,11 @@ describe('an answer states the protocol’s result', () => {
     const { act, answer } = await open('paxos-round');
     await act(1, { kind: 'crash', node: 'S2' });
     await act(150, { kind: 'crash', node: 'S1' });
-    expect((await answer()).sentences[0]).toEqual({ key: 'answer.outcome.unlearnt', args: { outcome: 'tea' } });
+    expect((await answer()).sentences[0]).toEqual({
+      key: 'answer.outcome.unlearnt',
+      args: { outcome: 'tea' },
+      about: 'result',
+    });
   });
 
   test('a frozen program without routes is not said to forward packets', async () => {
@@ -406,7 +410,7 @@ describe('an answer states the protocol’s result', () => {
   test('less is sent because a sender is down', async () => {
     const { act, answer } = await open('balance-turns');
     await act(230, { kind: 'crash', node: 'C1' });
-    expect((await answer()).sentences[0]).toEqual({ key: 'answer.sender.down', args: { node: 'C1' } });
+    expect((await answer()).sentences[0]).toEqual({ key: 'answer.sender.down', args: { node: 'C1' }, about: 'result' });
   });
 
   test('a better policy takes load from the slow server', async () => {
@@ -418,7 +422,11 @@ describe('an answer states the protocol’s result', () => {
   test('a frozen router loses nothing, because it still forwards', async () => {
     const { act, answer } = await open('routing-two-ways');
     await act(12_000, { kind: 'pause', node: 'C' });
-    expect((await answer()).sentences).toContainEqual({ key: 'answer.route.frozen', args: { node: 'C' } });
+    expect((await answer()).sentences).toContainEqual({
+      key: 'answer.route.frozen',
+      args: { node: 'C' },
+      about: 'result',
+    });
   });
 
   test('a request at a frozen node waits for that node alone, until the time that its answer names', async () => {
@@ -458,7 +466,11 @@ test('a restarted Kafka broker brings its replicas back in sync', async () => {
   const { act, answer } = await open('broker-partitions');
   await act(500, { kind: 'crash', node: 'b3' });
   await act(14_000, { kind: 'restart', node: 'b3' });
-  expect((await answer()).sentences[0]).toEqual({ key: 'answer.partition.in-sync', args: { now: 9, before: 6 } });
+  expect((await answer()).sentences[0]).toEqual({
+    key: 'answer.partition.in-sync',
+    args: { now: 9, before: 6 },
+    about: 'result',
+  });
 });
 
 test('the time of a fan-out goes to the frozen shard, and not to the last that has answered', async () => {
@@ -492,7 +504,11 @@ test('the wait of a write at a frozen leader counts in its delay', async () => {
 test('a crashed client is named, although its own failures are spared', async () => {
   const { act, answer } = await open('paxos-failover');
   await act(1127, { kind: 'crash', node: 'C1' });
-  expect((await answer()).sentences).toContainEqual({ key: 'answer.sender.down', args: { node: 'C1' } });
+  expect((await answer()).sentences).toContainEqual({
+    key: 'answer.sender.down',
+    args: { node: 'C1' },
+    about: 'result',
+  });
 });
 
 test('leaders that keep deposing each other are told, and writes of the past are not', async () => {
@@ -546,7 +562,11 @@ test('a frozen consumer that has given up its partition is not said to keep it',
 test('a rebalance is said to wait for its frozen member', async () => {
   const { act, answer } = await open('broker-rebalance', { 'session.timeout.ms': 120_000, publishRate: 1 });
   await act(4950, { kind: 'pause', node: 'c1' });
-  expect((await answer()).sentences[0]).toEqual({ key: 'answer.rebalance.waiting', args: { nodes: ['c1'] } });
+  expect((await answer()).sentences[0]).toEqual({
+    key: 'answer.rebalance.waiting',
+    args: { nodes: ['c1'] },
+    about: 'result',
+  });
 });
 
 test('a back-off names the dead part that is tried again', async () => {

@@ -23,7 +23,7 @@ test('a step names the changed settings with their values', async () => {
 
 test.each([0, 0.7, 1.3])('the answer says that round-robin ignores weights that are set at %d s', async (seconds) => {
   const { answer } = await change({ weights: [1, 1, 5] }, seconds * SECOND);
-  expect(answer).toEqual([{ key: 'answer.ignored', args: { needs: 'policy: smooth-wrr' } }]);
+  expect(answer).toEqual([{ key: 'answer.ignored', args: { needs: 'policy: smooth-wrr' }, about: 'setting' }]);
 });
 
 test.each<JsonObject>([{ weights: [1, 0, 5] }, { weights: [1, 1, 5], policy: 'wrr' }, { attempts: 2 }])(

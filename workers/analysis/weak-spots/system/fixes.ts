@@ -126,7 +126,7 @@ const changesFact = (remedies: readonly Remedy[]): boolean => remedies.some(({ i
 
 function categoryOf(remedies: readonly Remedy[]): keyof typeof FIXES_MAX {
   if (changesFact(remedies)) return 'fact';
-  if (remedies.every(({ note }) => note?.key === 'note.fewer-retries')) return 'retries';
+  if (remedies.every(({ limitsRetries }) => limitsRetries)) return 'retries';
   return remedies.some(({ adds }) => adds) ? 'instances' : 'settings';
 }
 

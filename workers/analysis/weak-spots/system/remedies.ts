@@ -38,6 +38,10 @@ export type Remedy = {
   readonly adds?: { readonly part: string; readonly factor: number };
   /** The part whose calls it has repeated. */
   readonly retried?: Part;
+  /** It only takes retries away. */
+  readonly limitsRetries?: true;
+  /** It takes servers out of a balancer's rotation sooner. */
+  readonly tightensCheck?: true;
 };
 
 /** `written` has the parts as the file gives them. */
@@ -172,9 +176,11 @@ function longerTimeout(design: Design, callee: Part): Remedy | null {
   return setAtCalls(shorter, callee, 'fix.patience', { timeout: writeDuration(time) }, 'note.patience');
 }
 
+const limitingRetries = (remedy: Remedy | null): Remedy | null => remedy && { ...remedy, limitsRetries: true };
+
 function noRetries(design: Design, callee: Part): Remedy | null {
   const sites = listCallSites(design, callee).filter(({ optionOf }) => optionOf('retries') > 0);
-  return setAtCalls(sites, callee, 'fix.no-retry', { retries: 0 }, 'note.fewer-retries');
+  return limitingRetries(setAtCalls(sites, callee, 'fix.no-retry', { retries: 0 }, 'note.fewer-retries'));
 }
 
 /** What a balancer lacks to retry every failure at another server. */
@@ -390,8 +396,9 @@ function healthCheck({ parts }: Design, part: Part): Remedy | null {
   const balancers = callersOf(parts, part).filter(({ is }) => is === 'balancer');
   const isLax = (each: Part): boolean =>
     (numberOf(each, 'healthInterval') || Infinity) > SECOND || settingOf(each, 'healthCheck') === 'tcp';
-  if (balancers.length > 0) return setAtParts(balancers.filter(isLax), 'fix.health-check', QUICK_CHECK, 'note.check');
-  return switchOn([part], 'fix.readiness', READINESS, 'note.check');
+  if (balancers.length === 0) return switchOn([part], 'fix.readiness', READINESS, 'note.check');
+  const remedy = setAtParts(balancers.filter(isLax), 'fix.health-check', QUICK_CHECK, 'note.check');
+  return remedy && { ...remedy, tightensCheck: true };
 }
 
 type Combination = readonly (Remedy | null)[];
@@ -452,7 +459,7 @@ function listForOverload(design: Design, part: Part, factor: number, path: reado
     (each) => numberOf(each, 'retries') > 0 || listCalls(each).some(({ options }) => options['retries']),
   );
   const queue = boundedQueue(design, part);
-  const budget = switchOn(retrying, 'fix.budget', { retryBudget: '10%' }, 'note.fewer-retries');
+  const budget = limitingRetries(switchOn(retrying, 'fix.budget', { retryBudget: '10%' }, 'note.fewer-retries'));
   const factors = [factor / UTILISATION, ...GROWTH].sort((a, b) => a - b);
   const sizes = factors.map((each) => [enlarged(design, part, each)]);
   const breaker = switchOn(retrying, 'fix.breaker', { breaker: FAILURES_IN_A_ROW }, 'note.breaker');
@@ -644,7 +651,7 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
     ...Object.values(table).flatMap(([parts, list]) => parts.flatMap(list)),
   ]
     // Retries and stricter checks only add to too much load.
-    .filter((each) => fault !== 'burst' || !each.some((one) => one?.retried || one?.title.key === 'fix.health-check'))
+    .filter((each) => fault !== 'burst' || !each.some((one) => one?.retried || one?.tightensCheck))
     .map((each) => each.filter((remedy) => remedy !== null));
   const distinct = new Map(combinations.map((each) => [JSON.stringify(each.map(({ set }) => set)), each]));
   // A slow instance keeps its share of the calls, so more instances alone only dilute it, unless it has a queue.

@@ -76,6 +76,12 @@ export type AnswerSentence = {
   readonly comparesRuns?: boolean;
 };
 
+/** What a sentence is about. `unchanged`: a check or a result that is the same in both runs. */
+export type Topic = 'setting' | 'check' | 'result' | 'condition' | 'work' | 'unchanged';
+
+/** A sentence as part of an answer. Whoever chooses among sentences does so by their topic, and never by their key. */
+export type Statement = AnswerSentence & { readonly about: Topic };
+
 export function slotsOf({ args, words = {} }: AnswerSentence, language: keyof InEachLanguage): NoteArgs {
   const slots = Object.keys(words).sort();
   return { ...args, ...Object.fromEntries(slots.map((slot) => [slot, words[slot]![language]])) };
@@ -87,7 +93,7 @@ export type RunDifference = {
   /** The scenario's own answer, with the text for each of its slots; null if it does not hold in these runs. */
   readonly written: { readonly text: LessonText; readonly slots: { readonly [slot: string]: string } } | null;
   /** The differences, in generic sentences. Empty if there is a written answer. */
-  readonly sentences: readonly AnswerSentence[];
+  readonly sentences: readonly Statement[];
   readonly figures: readonly ComparedFigure[];
   /** The worst outcome that more units have with the change, and their unit. */
   readonly worse?: { readonly outcome: 'failed' | 'overdue' | 'late'; readonly unit: string } | undefined;
