@@ -312,7 +312,7 @@ function addWeakSpots({ command, lazily }: Adding): void {
     .option('--format <name>', MARKDOWN)
     .action(lazily(async () => (await import('./commands/weak-spots/availability.ts')).availability));
   withFailureFlags(
-    command('report <scenario>', 'writes the weak spots, and the capacity of a system, into one HTML file'),
+    command('report <scenario>', 'writes the availability, the weak spots and the capacity into one HTML file'),
   )
     .requiredOption('--out <file>', 'the report')
     .option('--language <name>', 'en or zh', 'en')

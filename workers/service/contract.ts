@@ -42,14 +42,17 @@ import type { LinkId, NodeId } from '../core/model/topology.ts';
 import type { ShortForm } from '../core/contract/short.ts';
 import type {
   FailureTrial,
+  Failure,
   Fixes,
   ReportRequest,
   Spot,
   TrialTerms,
   WeakSpotPlan,
 } from '../core/contract/weak-spots.ts';
+import type { AvailabilityPlan, AvailabilityTrial, DesignChange, TrialSample } from '../core/contract/availability.ts';
 import type { Followed, FollowQuery, RequestOffers } from '../core/contract/follow.ts';
 
+export type * from '../core/contract/availability.ts';
 export type * from '../core/contract/types.ts';
 export { withInstance } from '../core/contract/with-instance.ts';
 export { assembleRecording } from '../core/contract/assemble-recording.ts';
@@ -296,6 +299,10 @@ export interface Simulator {
   tryFailure(request: OpenRequest, terms: TrialTerms, trial: FailureTrial): Promise<Result<Spot>>;
   /** Tries remedies against a weak spot of a system. Blocks the worker for some seconds. */
   findFixes(request: OpenRequest, spot: Spot): Promise<Result<Fixes>>;
+  /** Lets a scenario settle, and finds the targets of its `failures`. Blocks the worker, as do the next two. */
+  planAvailability(request: OpenRequest): Promise<Result<AvailabilityPlan>>;
+  sampleTrial(request: OpenRequest, plan: AvailabilityPlan, trial: AvailabilityTrial): Promise<Result<TrialSample>>;
+  listChanges(request: OpenRequest, original: Scenario, failure: Failure | null): Promise<Result<DesignChange[]>>;
   /** @returns the report as HTML */
   writeReport(request: OpenRequest, report: ReportRequest): Promise<Result<string>>;
   /** Finds where each step of a lesson happens, by simulating a branch's scenario in a separate run. */

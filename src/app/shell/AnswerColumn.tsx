@@ -1,7 +1,7 @@
 import { use, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { AnswerCard } from '../../panels/answer/AnswerCard.tsx';
-import { DesignCard, offersWeakSpots } from '../../panels/weak-spots/DesignCard.tsx';
+import { DesignCard, findOpenList, offersWeakSpots } from '../../panels/weak-spots/DesignCard.tsx';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import { showsDetails } from '../../run/state/details.ts';
 import { useRuns } from '../../run/state/runs.ts';
@@ -9,7 +9,7 @@ import type { Session } from '../../run/state/types.ts';
 import { hasParts } from '../../stage/useIsSheet.ts';
 import { NavigationContext } from '../routing/navigation.ts';
 
-/** The answer, and below it the questions about the whole design. The list of weak spots takes the answer's place. */
+/** The answer, and below it the questions about the whole design. Their results take the answer's place. */
 export function AnswerColumn({ session }: { readonly session: Session }): ReactNode {
   const { settle } = use(NavigationContext);
   const source = use(CompareContext).session?.source;
@@ -23,7 +23,7 @@ export function AnswerColumn({ session }: { readonly session: Session }): ReactN
   };
   const isAlone = useRuns(session).length < 2;
   const isOffered = useStore(session.store, offersWeakSpots) && isAlone;
-  const showsList = useStore(session.store, ({ showsWeakSpots }) => showsWeakSpots === true) && isOffered;
+  const showsList = useStore(session.store, findOpenList) !== null && isOffered;
   // Whoever opens a textbook's scenario has no design to review.
   const isAsked = useStore(session.store, (state) => hasParts(state) || showsDetails(state)) || showsList;
   return (

@@ -19,6 +19,7 @@ import './weak-spots.css';
 type Props = { readonly session: Session };
 
 const SpotList = lazyComponent(() => import('./SpotList.tsx'), 'SpotList');
+const AvailabilityPanel = lazyComponent(() => import('../availability/AvailabilityPanel.tsx'), 'AvailabilityPanel');
 const CapacitySentence = lazyComponent(() => import('./CapacitySentence.tsx'), 'CapacitySentence');
 const loadSearches = () => importWithRetry(() => import('./searches.ts'));
 
@@ -26,16 +27,22 @@ export function offersWeakSpots({ info, lesson }: SessionState): boolean {
   return !lesson && !info.fixed && info.subject !== undefined && hasOngoingWork(info.subject);
 }
 
-/** The questions about a whole design, and the list of its weak spots. */
+export function findOpenList(state: SessionState): 'weak-spots' | 'availability' | null {
+  return state.showsWeakSpots ? 'weak-spots' : state.showsAvailability && hasParts(state) ? 'availability' : null;
+}
+
+/** The questions about a whole design, and its weak spots or its availability. */
 export function DesignCard({ session }: Props): ReactNode {
   const scenario = useStore(session.store, ({ info }) => info.scenario);
-  const isOpen = useStore(session.store, ({ showsWeakSpots }) => showsWeakSpots === true);
+  const open = useStore(session.store, findOpenList);
+  useEffect(() => (open ? closeOnAction(session) : undefined), [session, open]);
   useEffect(() => forgetOtherDesign(session, scenario), [session, scenario]);
   useEffect(() => () => designCheckOf(session).getState().task?.stop(), [session]);
   return (
-    <div className={classes('designcard', { open: isOpen })}>
-      {isOpen ? <WeakSpots session={session} /> : null}
-      <Questions session={session} isOpen={isOpen} />
+    <div className={classes('designcard', { open: open !== null })}>
+      {open === 'weak-spots' ? <WeakSpots session={session} /> : null}
+      {open === 'availability' ? <AvailabilityPanel session={session} /> : null}
+      <Questions session={session} open={open} />
     </div>
   );
 }
@@ -51,7 +58,7 @@ function closeOnAction(session: Session): () => void {
 function closeList(session: Session): void {
   const { task } = designCheckOf(session).getState();
   if (task?.name === 'spots') task.stop();
-  session.store.setState({ showsWeakSpots: false });
+  session.store.setState({ showsWeakSpots: false, showsAvailability: false });
 }
 
 function WeakSpots({ session }: Props): ReactNode {
@@ -59,7 +66,6 @@ function WeakSpots({ session }: Props): ReactNode {
   const { of: scenario, weakSpots, task } = useStore(designCheckOf(session));
   const section = useRef<HTMLElement>(null);
   useEffect(() => section.current?.focus(), []);
-  useEffect(() => closeOnAction(session), [session]);
   useEffect(() => {
     forgetOtherRun(session);
     const { start, task: running } = designCheckOf(session).getState();
@@ -95,7 +101,7 @@ function WeakSpots({ session }: Props): ReactNode {
   );
 }
 
-function Questions({ session, isOpen }: Props & { readonly isOpen: boolean }): ReactNode {
+function Questions({ session, open }: Props & { readonly open: ReturnType<typeof findOpenList> }): ReactNode {
   const [text, language] = [useText(), useLanguage()];
   const openMenu = use(OpenMenuContext);
   const isSystem = useStore(session.store, hasParts);
@@ -104,15 +110,17 @@ function Questions({ session, isOpen }: Props & { readonly isOpen: boolean }): R
     findBranch(branches, branch)?.interventions.some((each) => changesInstances(each.do, info.scenario)),
   );
   const showList = (): void => session.store.setState({ showsWeakSpots: true });
+  const showAvailability = (): void => {
+    closeList(session);
+    session.store.setState({ showsAvailability: true });
+  };
   // A model that was fitted to a recording has a dialog for its assumptions.
   const askCapacity = (): void =>
     listEndpoints(scenario.source?.document).length > 0
       ? openMenu('limit')
       : void loadSearches().then(async ({ findCapacity }) => findCapacity(session));
   const save = async (): Promise<void> => {
-    const saved = (await loadSearches()).saveReport(session, language);
-    if (designCheckOf(session).getState().task?.name === 'spots') showList();
-    await saved;
+    await (await loadSearches()).saveReport(session, language);
   };
   return (
     <div className="questions">
@@ -131,17 +139,22 @@ function Questions({ session, isOpen }: Props & { readonly isOpen: boolean }): R
           </button>
         </div>
       ) : null}
+      {isSystem && open !== 'availability' ? (
+        <button type="button" className="btn" onClick={showAvailability}>
+          {text('failures.ask')}
+        </button>
+      ) : null}
       {isSystem ? (
-        <button type="button" className="btn wide" onClick={askCapacity}>
+        <button type="button" className="btn" onClick={askCapacity}>
           {text('design.capacity')}
         </button>
       ) : null}
-      {isOpen ? null : (
+      {open === 'weak-spots' ? null : (
         <button type="button" className="btn" onClick={showList}>
           {text('design.find')}
         </button>
       )}
-      <button type="button" className={classes('btn', { primary: isOpen })} onClick={() => void save()}>
+      <button type="button" className={classes('btn', { primary: open !== null })} onClick={() => void save()}>
         {text('design.save')}
       </button>
     </div>

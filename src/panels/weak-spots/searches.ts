@@ -18,6 +18,8 @@ import { pageAddress } from '../../run/saving/link.ts';
 import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';
 import type { Session } from '../../run/state/types.ts';
 import { startWorkerPool } from '../../run/worker/pool.ts';
+import { itemsUnder } from '../../../workers/core/model/stated-failures.ts';
+import { availabilityOf, findAvailability } from '../availability/search.ts';
 import { designCheckOf, forgetOtherRun, type DesignCheck } from './design-check.ts';
 import { createSearch, type Search } from '../../run/worker/search.ts';
 import { isSystem } from '../../../workers/core/model/members.ts';
@@ -56,11 +58,13 @@ function reuseSpots({ earlier }: DesignCheck, scenario: Scenario, { trials }: We
   });
 }
 
+const isComplete = ({ weakSpots }: DesignCheck): boolean => !!weakSpots && weakSpots.spots.length === weakSpots.total;
+
 /** Searches for weak spots, resuming an earlier search that was stopped. */
 export async function findWeakSpots(session: Session): Promise<boolean> {
   const check = designCheckOf(session);
   const { weakSpots: before } = check.getState();
-  if (before && before.spots.length === before.total) return true;
+  if (isComplete(check.getState())) return true;
   const scenario = scenarioOf(session);
   return runTask(session, 'spots', async ({ pool, take }) => {
     const plan =
@@ -127,11 +131,22 @@ export async function findCapacity(session: Session): Promise<boolean> {
   });
 }
 
+async function findAvailabilityInView(session: Session): Promise<boolean> {
+  const { of, report, task } = availabilityOf(session).getState();
+  if (of === session.store.getState().info.scenario && report && !task) return true;
+  session.store.setState({ showsWeakSpots: false, showsAvailability: true });
+  return findAvailability(session);
+}
+
 /** First runs the searches that have no results yet. */
 export async function saveReport(session: Session, language: Language): Promise<void> {
   forgetOtherRun(session);
   const check = designCheckOf(session);
   const scenario = scenarioOf(session);
+  const hasFailures = itemsUnder(scenario.source?.document, 'failures').length > 0;
+  if (hasFailures && !(await findAvailabilityInView(session))) return;
+  const availability = hasFailures ? availabilityOf(session).getState().report : undefined;
+  if (!isComplete(check.getState())) session.store.setState({ showsWeakSpots: true });
   const searches = isSystem(scenario) ? [findWeakSpots, findFixesOfRows] : [findWeakSpots];
   if (isSystem(scenario) && !restsOnDefaults(scenario)) searches.push(findCapacity);
   for (const search of searches) if (!(await search(session))) return;
@@ -141,7 +156,7 @@ export async function saveReport(session: Session, language: Language): Promise<
   const options = ['--faults', 'all', ...(isSystem(scenario) ? ['--fixes'] : [])];
   const result = await session.simulator.writeReport(
     { scenario: withPartPositions(scenario, session.store.getState().partPositions) },
-    { language, weakSpots: { ...weakSpots!, spots }, capacity, page, options },
+    { language, weakSpots: { ...weakSpots!, spots }, availability, capacity, page, options },
   );
   if (result.ok) download(new Blob([result.value], { type: 'text/html' }), `${scenario.id}-report.html`);
   else check.setState({ problem: result.problem });

@@ -42,6 +42,7 @@ export async function startFollowing({ store, simulator, player }: Session, quer
     drawer: 'closed',
     asksOnly: true,
     showsWeakSpots: false,
+    showsAvailability: false,
   });
   const first = followed.steps[0]?.first;
   if (first && !('packet' in query)) player.seekEvent(first.event - 1, first.time);

@@ -291,6 +291,8 @@ type PanelState = {
   readonly reading?: boolean;
   /** The list of weak spots replaces the answer. */
   readonly showsWeakSpots?: boolean;
+  /** So does the availability, unless the weak spots are shown. */
+  readonly showsAvailability?: boolean;
   /** Whether the text editor is open. Default: open for a user's code, closed for a scenario's YAML. */
   readonly writing?: boolean;
 };

@@ -19,6 +19,7 @@ import { restsOnDefaults } from '../sweep/report/defaults.ts';
 import { listRows } from '../weak-spots/report/rows.ts';
 import { translator } from '../../core/model/presentation/language.ts';
 import { Sentences } from '../weak-spots/report/sentences.ts';
+import { writeAvailability } from './availability.ts';
 import { drawDiagram } from './diagram.ts';
 import { markup } from './markup.ts';
 import { writeAssumed, writeGuessed, writeMeasured } from './model.ts';
@@ -64,7 +65,7 @@ export function reportCapacity(scenario: Scenario, { capacity, language }: Repor
 }
 
 export async function writeReport(scenario: Scenario, request: ReportRequest, catalog: Catalog): Promise<string> {
-  const { language, weakSpots, fileName } = request;
+  const { language, weakSpots, availability, fileName } = request;
   const { capacity, sentence } = reportCapacity(scenario, request);
   const { baseline, spots } = weakSpots;
   // The short form may leave out the lower layers, which are of any family.
@@ -73,7 +74,9 @@ export async function writeReport(scenario: Scenario, request: ReportRequest, ca
   const expansion = expansionOf(scenario, registry);
   const parts = expansion?.parts ?? [];
   const name = (scenario.text.en.title === UNTITLED.en && fileName) || scenario.text[language].title;
-  const title = text(capacity ? 'report.title.system' : 'report.title', { title: name });
+  const title = text(availability ? 'report.title.availability' : capacity ? 'report.title.system' : 'report.title', {
+    title: name,
+  });
   const unaccepted = spots.filter(({ accepted }) => !accepted);
   const diagram = drawDiagram(scenario.topology, parts.length > 0 ? expansion : null, unaccepted, sentences);
   const subject = { scenario, registry };
@@ -86,6 +89,7 @@ export async function writeReport(scenario: Scenario, request: ReportRequest, ca
 <title>${title}</title><style>${{ markup: style }}</style></head><body>
 <header><b>${title}</b><span>${text('report.made', { version })}</span></header>
 ${writeGuessed(scenario, text)}
+${availability ? writeAvailability(availability, scenario.source!.document, language) : null}
 <h1>${writeHeadline(weakSpots, sentences, text)} ${sentence && markup`<small>${sentence}</small>`}</h1>
 ${writeSpots(weakSpots, sentences, text, language)}
 ${diagram && markup`<section>${diagram}<p>${describeDiagram(weakSpots, sentences, text)}</p></section>`}

@@ -69,6 +69,10 @@ export function writeHeadline({ baseline, spots }: WeakSpots, sentences: Sentenc
   return markup`<span${isGrave && markup` class="grave"`}>${rows.length > 0 && counted}${sentences.verdict(spots)}</span>`;
 }
 
+export function writeDiff(diff: readonly string[]): Markup {
+  return markup`<pre>${diff.map((line) => (line.startsWith('+') ? markup`<ins>${line}</ins>\n` : `${line}\n`))}</pre>`;
+}
+
 /** The best fix with its changed lines, and a remedy that makes it worse. */
 function writeFixes(spot: Spot, sentences: Sentences, text: Text, language: Language): Markup {
   const { fixes: [best] = [], rejected = [] } = spot;
@@ -77,9 +81,8 @@ function writeFixes(spot: Spot, sentences: Sentences, text: Text, language: Lang
     const words = text(`report.${kind}`, { title: fix.title[language], gain: sentences.gain(spot, fix) });
     return markup`<p class="${kind}"><b>${words}</b> ${fix.note[language]}</p>`;
   };
-  const lines = (best?.diff ?? []).map((line) => (line.startsWith('+') ? markup`<ins>${line}</ins>\n` : `${line}\n`));
   const none = spot.fixes !== undefined && isFixable(spot) && markup`<p>${text('report.fix.none')}</p>`;
-  return markup`${best ? markup`${tell('fix', best)}<pre>${lines}</pre>` : none}${worse ? tell('worse', worse) : null}`;
+  return markup`${best ? markup`${tell('fix', best)}${writeDiff(best.diff)}` : none}${worse ? tell('worse', worse) : null}`;
 }
 
 function describeLate(spots: readonly Spot[], text: Text): string | false {

@@ -20,7 +20,9 @@ th { font-weight: 600; min-width: 5em; }
 tr + tr { border-top: 1px solid #eceef0; }
 tr.marked { background: #fbf4d0; }
 .spots th:first-child { width: 17%; }
-.spots thead th { color: #494e58; font-weight: 400; }
+.availability { margin-bottom: 24px; }
+.availability td.bar { width: 30%; }
+:is(.spots, .availability) thead th { color: #494e58; font-weight: 400; }
 .spots td:not(:last-child) { white-space: nowrap; }
 .worse b { font-weight: 400; }
 .spots th, .spots td { padding-block: 5px; }

@@ -2,6 +2,7 @@
 export const texts = {
   'report.title': '{title}: weak spots',
   'report.title.system': '{title}: capacity and weak spots',
+  'report.title.availability': '{title}: availability and weak spots',
   'report.made': 'Simulated with Netsplit {version}, not measured on real machines',
   'report.diagram':
     'Each figure is the worst that one failure there does: the share of work that fails or is late, or the delay that it adds.',

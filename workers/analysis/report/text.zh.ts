@@ -1,6 +1,7 @@
 export const texts = {
   'report.title': '{title}：薄弱点',
   'report.title.system': '{title}：容量与薄弱点',
+  'report.title.availability': '{title}：可用性与薄弱点',
   'report.made': '由 Netsplit {version} 模拟得出，并非真机实测',
   'report.diagram': '图中数字是该处单独发生故障时的最坏结果：失败或逾期的比例，或者增加的时延。',
   'report.diagram.time': '图中数字是该处单独发生故障时，写入停顿的最长时间。',

@@ -6,6 +6,7 @@ import type { Nanoseconds } from '../model/time.ts';
 import type { outageStates } from '../model/work/state.ts';
 import type { SingleFault } from '../model/fault.ts';
 import type { InEachLanguage } from '../model/presentation/language.ts';
+import type { AvailabilityReport } from './availability.ts';
 import type { Finding, RunRecord } from './effect.ts';
 import type { Limit, SweepRun } from './sweep.ts';
 
@@ -222,6 +223,8 @@ export type Capacity = {
 export type ReportRequest = {
   readonly language: keyof InEachLanguage;
   readonly weakSpots: WeakSpots;
+  /** Only for a scenario with `failures`. */
+  readonly availability?: AvailabilityReport | undefined;
   /** Null unless the scenario is a system of parts. */
   readonly capacity: Capacity | null;
   /** The address of the page in which the report's link opens. */

@@ -76,6 +76,21 @@ export function searchMethods(service: Service) {
       return resultOf(async () => findFixes(await withAllProtocols(request), ALL_FAULTS, [spot])[0]!);
     },
 
+    async planAvailability(request) {
+      const { planAvailability } = await import('../../analysis/availability/plan.ts');
+      return resultOf(async () => planAvailability(await withAllProtocols(request)));
+    },
+
+    async sampleTrial(request, plan, trial) {
+      const { sampleTrial } = await import('../../analysis/availability/trial.ts');
+      return resultOf(async () => sampleTrial(await withAllProtocols(request), plan, trial));
+    },
+
+    async listChanges(request, original, failure) {
+      const { listChanges } = await import('../../analysis/availability/changes.ts');
+      return resultOf(async () => listChanges(await withAllProtocols(request), original, failure));
+    },
+
     async writeReport(request, report) {
       const { writeReport } = await loadWeakSpots();
       return resultOf(async () => writeReport((await load(request)).scenario, report, service.catalog));

@@ -1,4 +1,5 @@
 /** Edits of a system in the short form. Each is a function from a document to another. */
+import { failureKinds } from '../../../../workers/core/model/stated-failures.ts';
 import type { Call } from '../../../../workers/analysis/diagram/layout.ts';
 import type { KindOfPart, PartsByNode } from '../../../../workers/service/contract.ts';
 import { canonicalText, isSameJson } from '../../../../workers/core/util/canonical.ts';
@@ -280,6 +281,19 @@ export function filterAccepted(
   return kept.length > 0 ? kept : undefined;
 }
 
+/** Drops the failures of the parts and regions that an edit has removed. */
+function withoutStaleFailures(before: JsonObject, after: JsonObject, { parts }: Known): JsonObject {
+  const isRemoved = (name: string): boolean => {
+    const owner = ownerOf(before, name, parts);
+    return isTaken(before, owner) && !isTaken(after, owner);
+  };
+  const written = listOf(after['failures']);
+  const kept = written.filter(
+    (failure) => !failureKinds.some((kind) => namesOf(objectIn(failure)[kind]).some(isRemoved)),
+  );
+  return kept.length === written.length ? after : withValue(after, ['failures'], kept.length > 0 ? kept : undefined);
+}
+
 /** Drops from `accept` the parts, regions and arrows that an edit has removed, unless it has changed `accept` itself. */
 function withoutStaleAccepted(before: JsonObject, after: JsonObject, { kinds, parts }: Known): JsonObject {
   if (before['accept'] !== after['accept']) return after;
@@ -303,7 +317,8 @@ function withoutStaleSliders(before: JsonObject, after: JsonObject): JsonObject 
 
 /** Completes an edit: the lists that speak of what it has added or removed follow. */
 export function completeEdit(before: JsonObject, after: JsonObject, known: Known): JsonObject {
-  return withServerLists(before, withoutStaleSliders(before, withoutStaleAccepted(before, after, known)));
+  const current = withoutStaleFailures(before, withoutStaleAccepted(before, after, known), known);
+  return withServerLists(before, withoutStaleSliders(before, current));
 }
 
 function declareRegion(document: JsonObject, region: string): JsonObject {
@@ -376,7 +391,7 @@ export function renamed(document: JsonObject, from: string, to: string, { kinds,
     );
   };
   const entries = Object.entries(withReferences(document, kinds, rename)).map(([key, value]) => {
-    if (['events', 'workload', 'links', 'opening'].includes(key)) return [key, renameInValues(value)];
+    if (['events', 'failures', 'workload', 'links', 'opening'].includes(key)) return [key, renameInValues(value)];
     if (key === 'accept') return [key, toShortList(listOf(value).map(renameInAccepted), value) ?? value];
     if (key === 'sliders') return [key, toShortList(listOf(value).map(renameInSlider), value) ?? value];
     if (key === 'expect') return [key, toShortList(namesOf(value).map(renameInExpectation), value) ?? value];

@@ -15,6 +15,9 @@ import { CommandError, oneLine, linesText } from '../../system/terminal.ts';
 import { loadPrepared } from '../shared/prepare.ts';
 import { measureSeeds, withWorkerPool } from '../shared/shards.ts';
 import { describeTrying } from '../sweep/sweep.ts';
+import { AvailabilitySentences } from '../../../analysis/availability/report/sentences.ts';
+import { itemsUnder, listGoals } from '../../../core/model/stated-failures.ts';
+import { availabilityStatus, findAvailability } from './availability.ts';
 import { findWeakSpots, planSearch, weakSpotsStatus, type WeakSpotsOptions } from './weak-spots.ts';
 import type { Context } from '../shared/context.ts';
 import { isSystem } from '../../../core/model/members.ts';
@@ -36,7 +39,7 @@ async function findCapacity({ scenario: given, registry }: Runnable, context: Co
   );
 }
 
-/** Writes the weak spots of a scenario, and the capacity of a system, into one HTML file. */
+/** Writes a scenario's availability and weak spots, and the capacity of a system, into one HTML file. */
 export async function report(context: Context, name: string, options: ReportOptions): Promise<number> {
   const { terminal, catalog } = context;
   const { language, out, faults, seeds } = options;
@@ -45,10 +48,14 @@ export async function report(context: Context, name: string, options: ReportOpti
   }
   checkOutputs({ '--out': out }, await inputsOf(name, options, catalog));
   const loaded = await loadPrepared(name, options, context);
+  const document = loaded.scenario.source?.document;
+  // A goal without failures is refused, and not passed over.
+  const isAsked = itemsUnder(document, 'failures').length + listGoals(document).length > 0;
+  const availability = isAsked ? await findAvailability(loaded, options, context) : undefined;
   const weakSpots = await findWeakSpots(await planSearch(loaded, options, context));
   const hasCapacity = isSystem(loaded.scenario) && !restsOnDefaults(loaded.scenario);
   const capacity = hasCapacity && !weakSpots.interrupted ? await findCapacity(loaded, context) : null;
-  if (weakSpots.interrupted || capacity === undefined) {
+  if (weakSpots.interrupted || capacity === undefined || (isAsked && !availability)) {
     terminal.fail('netsplit: interrupted: no report is written');
     return interruptedStatus(context.signal());
   }
@@ -59,11 +66,22 @@ export async function report(context: Context, name: string, options: ReportOpti
     ...(seeds === undefined ? [] : ['--seeds', seeds]),
     ...(options.fixes ? ['--fixes'] : []),
   ];
-  const request = { language, weakSpots, capacity, fileName: path.basename(name), options: again } as const;
+  const request = {
+    language,
+    weakSpots,
+    availability,
+    capacity,
+    fileName: path.basename(name),
+    options: again,
+  } as const;
   writeFile(out, new TextEncoder().encode(await writeReport(loaded.scenario, request, catalog)));
   const verdict = new Sentences(weakSpots.baseline, language).verdict(weakSpots.spots);
-  const lines = [reportCapacity(loaded.scenario, request).sentence, verdict].filter((line) => line !== null);
+  const onTime = availability ? new AvailabilitySentences(availability.result, document, language).onTime : null;
+  const lines = [onTime, reportCapacity(loaded.scenario, request).sentence, verdict].filter((line) => line !== null);
   await terminal.write(linesText(lines));
   terminal.fail(`netsplit: wrote ${oneLine(out)}`);
-  return weakSpotsStatus(weakSpots, options, context);
+  return (
+    weakSpotsStatus(weakSpots, options, context) ||
+    (availability ? availabilityStatus(availability, loaded.scenario) : 0)
+  );
 }

@@ -1,0 +1,15 @@
+export const texts = {
+  'failures.ask': '可用性有多高？',
+  'failures.region': '可用性',
+  'failures.close': '关闭可用性',
+  'failures.how': '请填写各种故障多久发生一次、每次持续多久，例如间隔 30天、持续 1小时。空着的行不计入。',
+  'failures.every': '间隔',
+  'failures.for': '持续',
+  'failures.unit': '请填写时长，例如 20分钟、2小时、30天或 1年。',
+  'failures.longer': '持续时间必须短于间隔。',
+  'failures.add': '添加故障',
+  'failures.fewer': '收起空行',
+  'failures.goal': '目标',
+  'failures.goal.wrong': '请填写百分比，例如 99.9%。',
+  'failures.fix': '查找改法',
+} as const;
