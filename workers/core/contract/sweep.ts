@@ -134,6 +134,8 @@ export type Limit = {
   readonly isIncomplete?: true;
   /** There is no `value`, since an imported system still has its default times of work. */
   readonly restsOnDefaults?: true;
+  /** There is no `value`, and the search has ended because four times this count did no better. */
+  readonly helpsUpTo?: number;
   readonly beyond: {
     readonly value: number;
     readonly label: string;

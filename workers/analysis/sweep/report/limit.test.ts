@@ -47,3 +47,34 @@ test('there is no limit where nothing holds, and no answer where everything does
   const { limit } = await search([Infinity]);
   expect([limit.value, limit.beyond, limit.requestsPerS]).toEqual([expect.any(Number), null, undefined]);
 });
+
+/** Searches for the lowest number of instances of `api` at which p99 is below 100 ms. */
+async function searchCount(runWith: (count: number) => { p99: number; behindAt?: string }) {
+  const limitSearch = new LimitSearch({ name: 'api.count', type: 'integer', default: 1, sets: [] }, {} as Scenario);
+  await limitSearch.run([1], async (set) => {
+    const { p99, behindAt } = runWith(Number(set['api.count']));
+    const capacity = {
+      load: 0.5,
+      until: 1,
+      unit: 'requests',
+      ...(behindAt && { isBehind: true, limit: behindAt }),
+    } as const;
+    const missed = p99 < 100 ? [] : ['delayP99Ms < 100'];
+    const metrics = { throughputPerS: 10, delayP99Ms: p99 };
+    return [{ seed: 1, metrics, steady: !behindAt, missed, capacity, violation: null, halted: null }];
+  });
+  const { axes, limit } = limitSearch.summarise();
+  return { limit, tried: axes[0]!.values.map(({ value }) => value) };
+}
+
+test('a count that stops helping ends the search', async () => {
+  const slowCallee = await searchCount((count) => ({ p99: count < 2 ? 900 : 200 }));
+  expect(slowCallee).toMatchObject({ tried: [1, 2, 4, 8], limit: { value: null, helpsUpTo: 2 } });
+  const fullDatabase = await searchCount(() => ({ p99: 5000, behindAt: 'db' }));
+  expect(fullDatabase.tried).toEqual([1, 2, 4]);
+});
+
+test('a count goes on rising while its own part is overloaded, although every request times out', async () => {
+  const { limit } = await searchCount((count) => (count < 40 ? { p99: 5000, behindAt: 'api' } : { p99: 50 }));
+  expect([limit.value, limit.helpsUpTo]).toEqual([40, undefined]);
+});

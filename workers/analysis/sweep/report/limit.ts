@@ -1,5 +1,6 @@
 /** "How much can it take?": the search for the last value of a setting at which the expectations hold. */
 import type { Limit, Measurement, SweepAxis, SweepMethod, SweepRun } from '../../../core/contract/sweep.ts';
+import { parseExpectation, type Expectation } from '../../../core/model/expectation.ts';
 import { predict } from '../../../core/model/prediction.ts';
 import { SATURATED } from '../../../core/model/presentation/system.ts';
 import type { Parameter, Scenario } from '../../../core/model/scenario.ts';
@@ -75,6 +76,23 @@ function isUpperLimit(name: string, good: readonly number[], bad: readonly numbe
   return isKnown ? !CAPACITY.test(name) : good[0]! < bad[0]!;
 }
 
+/** A place such as `api-2` or `api–db` may be of the setting's part. */
+function isOtherPart(setting: string, place: string | undefined): boolean {
+  return setting.includes('.') && place !== undefined && !place.includes(setting.split('.')[0]!);
+}
+
+/** Whether the throughput or the figure of a missed expectation has moved its way by a tenth, or one more is met. */
+function hasImproved(before: Measurement, now: Measurement): boolean {
+  const wishes = [...(now.missed ?? []), 'throughputPerS > 0'].flatMap((text) => parseExpectation(text) ?? []);
+  const hasMoved = ({ name, sign, bound }: Expectation): boolean => {
+    const [was, is] = [before, now].map(({ metrics }) => metrics[name] ?? null);
+    if (was === null || is === null) return was !== is;
+    const gain = sign.startsWith('>') ? is! - was! : was! - is!;
+    return gain > Math.abs(was! - Number(bound)) / 10;
+  };
+  return missedIn(now).length < missedIn(before).length || wishes.some(hasMoved);
+}
+
 /** The search on one curve. It solves or bisects with one seed, and spends the others on the value that it has found. */
 class CurveSearch {
   /** Short runs, on which no verdict rests. */
@@ -88,6 +106,7 @@ class CurveSearch {
   readonly #present: number;
   #measure!: MeasureValue;
   #solved: number | null = null;
+  #helpsUpTo: number | null = null;
 
   constructor(parameter: Parameter, precision: number) {
     const { name, type, default: present } = parameter;
@@ -185,6 +204,18 @@ class CurveSearch {
     return failed && this.#objections.get(value)!.length === 0;
   }
 
+  /** Whether a count that misses does no better than a quarter of it, and is not what the system lacks. */
+  #stopsHelping(value: number, seed: number): boolean {
+    const { name } = this.#parameter;
+    const runAt = (each: number) => this.runs.get(each)?.find((run) => run.seed === seed);
+    const earlier = Math.max(...[...this.runs.keys()].filter((each) => each <= value / 4));
+    const [before, now] = [runAt(earlier), runAt(value)];
+    if (!CAPACITY.test(name) || !before || !now) return false;
+    const isShort = now.capacity?.isBehind && !isOtherPart(name, now.capacity.limit);
+    if (!isShort && !hasImproved(before, now)) this.#helpsUpTo = earlier;
+    return this.#helpsUpTo !== null;
+  }
+
   /** Takes growing steps until the verdict changes. @returns the values on both sides of the change */
   async #bracket(
     seed: number,
@@ -198,6 +229,7 @@ class CurveSearch {
       if (next === same || next > this.#present * RANGE || next < this.#present / RANGE) return null;
       const verdict = await this.#judge(next, [seed]);
       if (verdict !== holds) return verdict === null ? null : [same, next];
+      if (!holds && this.#stopsHelping(next, seed)) return null;
       same = next;
     }
   }
@@ -250,6 +282,7 @@ class CurveSearch {
       ...(isAnswer && throughputPerS !== null && { requestsPerS: roundRate(throughputPerS) }),
       ...([...this.runs.values()].flat().some(({ capacity }) => capacity?.isWarmed) && { isWarmed: true }),
       ...(atLimit.some(({ pooled }) => pooled?.some(({ incomplete }) => incomplete)) && { isIncomplete: true }),
+      ...(this.#helpsUpTo !== null && { helpsUpTo: this.#helpsUpTo }),
       beyond: next === undefined ? null : this.#readBeyond(missing),
     };
   }

@@ -160,6 +160,7 @@ function limitLines(limit: Limit, expect: readonly string[]): readonly string[] 
     label === null
       ? `No value of ${setting} that was tried meets that.`
       : `Limit: ${setting}=${label}, ${which} that meets that${rateText(throughputPerS)}.`,
+    ...(limit.helpsUpTo ? [`More than ${setting}=${limit.helpsUpTo} did not help, so the search ended.`] : []),
     ...(beyond ? [`Missed at ${setting}=${beyond.label}: ${missed}.`] : []),
     ...predictionLines(prediction),
     ...(band
