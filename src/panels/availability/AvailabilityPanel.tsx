@@ -26,6 +26,14 @@ import './availability.css';
 
 type Props = { readonly session: Session };
 
+/** The figures so far. They are shown once each failure has had a trial. */
+function readSoFar({ report, progress }: Partial<AvailabilityState>) {
+  const result = report?.result ?? progress?.result;
+  const all = result?.groups[0]!.failures.map(({ index }) => index) ?? [];
+  const measured = report ? all : (progress?.measured ?? []);
+  return { result, measured, isWhole: measured.length === all.length };
+}
+
 /** The share of the requests that are on time, what each failure costs, and the change that reaches the goal. */
 export function AvailabilityPanel({ session }: Props): ReactNode {
   const [text, language, editing] = [useText(), useLanguage(), editingOf(session)];
@@ -35,17 +43,15 @@ export function AvailabilityPanel({ session }: Props): ReactNode {
   const hasFailures = itemsUnder(document, 'failures').length > 0;
   const known = useStore(availabilityOf(session));
   const state: Partial<AvailabilityState> = known.of === scenario ? known : {};
-  const { report, progress, problem } = state;
+  const { report, problem } = state;
   const section = useRef<HTMLElement>(null);
   useEffect(() => section.current?.focus(), []);
   useEffect(() => {
     if (hasFailures) void findAvailability(session);
     return () => availabilityOf(session).getState().task?.stop();
   }, [session, scenario, hasFailures]);
-  const result = report?.result ?? progress?.result;
-  const measured = report ? report.result.groups[0]!.failures.map(({ index }) => index) : (progress?.measured ?? []);
-  const isWhole = result && measured.length === result.groups[0]!.failures.length;
-  const sentences = isWhole ? new AvailabilitySentences(result, document, language) : null;
+  const { result, measured, isWhole } = readSoFar(state);
+  const sentences = result && isWhole ? new AvailabilitySentences(result, document, language) : null;
   return (
     <section
       ref={section}

@@ -35,30 +35,32 @@ export function FailureTable({ form, figure, measured, onChange }: Props): React
   const most = Math.max(healthy, ...rows.map((row) => minutesOf(row) ?? 0));
   return (
     <>
-      <table
+      <div
         onFocus={() => hold(rows.map(({ id }) => id))}
         onBlur={({ currentTarget, relatedTarget }) => currentTarget.contains(relatedTarget) || hold(null)}
       >
-        <thead>
-          <tr>
-            <th scope="col">{words('availability.column.failure')}</th>
-            <th scope="col">{text('failures.every')}</th>
-            <th scope="col">{text('failures.for')}</th>
-            <th scope="col">{words('availability.column.minutes')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {healthy > 0 ? (
+        <table>
+          <thead>
             <tr>
-              <Name colSpan={3} name={words('availability.healthy')} share={healthy / most} />
-              <td>{formatMinutes(healthy)}</td>
+              <th scope="col">{words('availability.column.failure')}</th>
+              <th scope="col">{text('failures.every')}</th>
+              <th scope="col">{text('failures.for')}</th>
+              <th scope="col">{words('availability.column.minutes')}</th>
             </tr>
-          ) : null}
-          {rows.map((row) => (
-            <Row key={row.id} row={row} minutes={minutesOf(row)} most={most} onChange={onChange} />
-          ))}
-        </tbody>
-      </table>
+          </thead>
+          <tbody>
+            {healthy > 0 ? (
+              <tr>
+                <Name colSpan={3} name={words('availability.healthy')} share={healthy / most} />
+                <td>{formatMinutes(healthy)}</td>
+              </tr>
+            ) : null}
+            {rows.map((row) => (
+              <Row key={row.id} row={row} minutes={minutesOf(row)} most={most} onChange={onChange} />
+            ))}
+          </tbody>
+        </table>
+      </div>
       {all.some(({ index }) => index === null) && all.some(({ index }) => index !== null) ? (
         <button type="button" className="btn ghost" aria-expanded={isAdding} onClick={() => setAdding(!isAdding)}>
           {text(isAdding ? 'failures.fewer' : 'failures.add')}
@@ -105,15 +107,15 @@ function Row({ row, minutes, most, onChange }: RowProps): ReactNode {
   const typed = draft?.over === over ? draft : undefined;
   const times = typed?.times ?? { every: row.every, for: row.for };
   const keys = isDeploy(row.fault) ? (['every'] as const) : (['every', 'for'] as const);
-  const isHalf = row.index !== null && times.every !== '' && keys.some((key) => times[key] === '');
+  const isFilled = keys.every((key) => times[key] !== '');
+  const isHalf = row.index !== null && times.every !== '' && !isFilled;
   const mistake = findMistake(times) ?? (isHalf ? 'failures.unit' : null);
   const commit = (): void => {
     if (!typed) return;
     setDraft({ ...typed, isLeft: true });
     if (mistake || keys.every((key) => times[key] === row[key])) return;
     if (times.every === '' && row.index !== null) onChange(row.id, null);
-    else if (keys.every((key) => times[key] !== ''))
-      onChange(row.id, Object.fromEntries(keys.map((key) => [key, times[key].trim()])));
+    else if (isFilled) onChange(row.id, Object.fromEntries(keys.map((key) => [key, times[key].trim()])));
   };
   const onKeyDown = ({ key }: KeyboardEvent): void => {
     if (key === 'Enter') commit();

@@ -191,7 +191,8 @@ export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSp
   const { terms, trials, eventsPerTrial } = planTrials(subject, method, (kernel, duration) =>
     listFailures(kernel, faults, duration),
   );
-  if (!terms.baseline.outage && trials.length === 0)
+  if (!terms.baseline.outage && trials.length === 0) {
     throw fileError('weak-spots.nothing-to-try', { faults: [...faults] });
+  }
   return { terms, trials, eventsPerTrial };
 }

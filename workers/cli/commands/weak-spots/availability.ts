@@ -34,7 +34,7 @@ export async function findAvailability(
 ): Promise<AvailabilityReport | undefined> {
   const seeds = options.seeds === undefined ? undefined : share(seedsOf(options.seeds, SEEDS_MAX));
   const scenario = { ...given, seed: seeds?.[0] ?? given.seed };
-  const { progress } = context.terminal;
+  const { terminal } = context;
   return withWorkerPool(context, async (pool) => {
     const runner = {
       size: pool.size,
@@ -43,13 +43,13 @@ export async function findAvailability(
       listChanges: pool.listChanges,
     };
     const search = new AvailabilitySearch(runner);
-    progress?.('without any failure');
+    terminal.progress?.('without any failure');
     const result = await search.measure(scenario, {
       seeds,
       onProgress({ done, total, result: soFar, measured }) {
         const rows = soFar ? new AvailabilitySentences(soFar, scenario.source?.document, 'en').rows : [];
         const known = rows.filter(({ cost }) => !cost || measured.includes(cost.index)).slice(0, 8);
-        progress?.(
+        terminal.progress?.(
           `${done} of ${total} trials`,
           known.map(({ name, minutes }) => `${name}: ${formatMinutes(minutes)} min`),
         );
@@ -58,7 +58,9 @@ export async function findAvailability(
     if (!options.fixes) return { result };
     return {
       result,
-      fixes: await new FixSearch(search, scenario, ({ title }) => progress?.(`trying: ${title.en}`)).find(result),
+      fixes: await new FixSearch(search, scenario, ({ title }) => terminal.progress?.(`trying: ${title.en}`)).find(
+        result,
+      ),
     };
   });
 }
