@@ -24,6 +24,7 @@ export const examples: { readonly [command: string]: readonly string[] } = {
     'show raft-election --short > mine.yaml',
     'show routing-ring > mine.json',
     'show orders.pcapng --simulate > orders.json',
+    'show architecture.drawio --simulate --short > shop.yaml',
   ],
   run: [
     'run routing-abilene --until 10s --json',
@@ -68,6 +69,7 @@ export const examples: { readonly [command: string]: readonly string[] } = {
 };
 
 const WITHOUT_RESULT = ['show', 'report', 'serve', 'bench'];
+const SIMULATING = 'run try sweep compare weak-spots report hunt availability serve'.split(' ');
 const CHECKING = 'run sweep compare weak-spots availability report hunt explore replay try grade check maelstrom'.split(
   ' ',
 );
@@ -122,6 +124,7 @@ export function program(
   for (const add of [addRunning, addSweep, addWeakSpots, addChecking, addMaelstrom, addTools]) add(adding);
   for (const each of root.commands) {
     if (!WITHOUT_RESULT.includes(each.name())) each.option('--json', 'print one JSON document');
+    if (SIMULATING.includes(each.name())) each.option('--simulate', 'of a drawing: run the system that it shows');
     if (CHECKING.includes(each.name())) {
       each.option(
         '--strict',
@@ -158,7 +161,7 @@ function addRunning({ command, lazily }: Adding): void {
     .action(lazily(async () => (await import('./commands/list.ts')).list));
   withCaptureFlags(command('show <scenario>', 'prints a scenario as its JSON file: a starting point for your own'))
     .argument('[traces...]', TRACES)
-    .option('--simulate', 'of a capture, HAR file or trace: a scenario with each host in its role')
+    .option('--simulate', 'of a capture, HAR file, trace or drawing: a scenario with each host or box in its role')
     .option('--manifests <path>', 'with --simulate: take the instances from Kubernetes manifests or a Compose file')
     .option('--short', 'in the short form, as YAML')
     .option('--json', 'with --short: as JSON. The full form is JSON in any case')

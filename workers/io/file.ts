@@ -28,7 +28,8 @@ import { readSpans, readTraces } from './traces/read.ts';
 
 /** The content of an opened file. */
 export type Opened =
-  | { readonly kind: 'graph'; readonly graph: Graph }
+  /** `isDrawing`: with the option `simulate`, the file is read as a system. */
+  | { readonly kind: 'graph'; readonly graph: Graph; readonly isDrawing?: boolean }
   | { readonly kind: 'scenario'; readonly scenario: Scenario }
   /** Packets of a real network, as a scenario that replays them. */
   | { readonly kind: 'capture'; readonly scenario: Scenario }
@@ -82,6 +83,8 @@ export type LoadOptions = {
   readonly capture?: CaptureOptions | undefined;
   /** False keeps the queries, headers and bodies of a HAR file as they are. */
   readonly mask?: boolean | undefined;
+  /** Reads a drawing as the system that it shows. */
+  readonly simulate?: boolean | undefined;
   /** For a caller that shows progress. */
   readonly readPackets?: CaptureReader;
 };
@@ -94,18 +97,15 @@ export async function loadFile(
   fileName: string,
   file: FileBytes,
   catalog: Catalog,
-  { readBeside, capture = {}, mask, readPackets = readTraffic }: LoadOptions = {},
+  { readBeside, capture = {}, mask, simulate, readPackets = readTraffic }: LoadOptions = {},
 ): Promise<Opened> {
   const scenario = await readPackets(fileName, file, capture);
   if (scenario) return { kind: 'capture', scenario };
   if (Object.keys(capture).length > 0) throw new InputError('capture.options');
   const parts = attachedParts(headOf(file), file);
-  const opened = await loadParsed(
-    fileName,
-    parseFile(fileName, parts?.json ?? unpacked(file), mask),
-    catalog,
-    readBeside,
-  );
+  const parsed = parseFile(fileName, parts?.json ?? unpacked(file), mask);
+  const meant = (simulate && parsed.kind === 'network' && parsed.asSystem) || parsed;
+  const opened = await loadParsed(fileName, meant, catalog, readBeside);
   const read: AttachmentReader = async ({ name, size, options }) =>
     parts?.attached.length === size ? readPackets(name, parts.attached, options) : null;
   if (opened.kind === 'recording') return { ...opened, recording: await withAttachments(opened.recording, read) };
@@ -139,7 +139,7 @@ async function loadParsed(
   if (parsed.kind === 'log') {
     return { kind: 'capture', scenario: readSpans(listLoggedSpans(parsed.text), 'access log', baseName(fileName)) };
   }
-  if (parsed.kind === 'network') return { kind: 'graph', graph: await parsed.read() };
+  if (parsed.kind === 'network') return { kind: 'graph', graph: await parsed.read(), isDrawing: 'asSystem' in parsed };
   if (parsed.kind === 'config') {
     const [{ expandImported }, imported, registry] = await Promise.all([
       import('./configs/read.ts'),
@@ -186,6 +186,7 @@ export function asGraph(opened: Opened): Graph {
 /** @throws InputError when the file holds something else */
 export function asScenario(opened: Opened): Scenario {
   if (opened.kind === 'scenario' || opened.kind === 'capture') return opened.scenario;
+  if (opened.kind === 'graph' && opened.isDrawing) throw fileError('file.drawing-for-scenario');
   if (opened.kind === 'graph') throw fileError('file.graph-for-scenario');
   throw fileError('file.no-scenario', { kind: opened.kind });
 }

@@ -19,6 +19,7 @@ import {
   isMermaid,
   NESTED_START,
 } from './graphs/detect.ts';
+import type { Drawing } from './graphs/drawing.ts';
 import { readGexf } from './graphs/gexf.ts';
 import { readGml } from './graphs/gml.ts';
 import type { Graph } from './graphs/graph.ts';
@@ -45,8 +46,10 @@ export type Parsed =
   | { readonly kind: 'node'; readonly program: string | Uint8Array }
   | { readonly kind: 'traces'; readonly format: TraceFormat; readonly spans: Json }
   | { readonly kind: 'log'; readonly text: string }
-  | { readonly kind: 'network'; readonly read: () => Promise<Graph> }
-  | { readonly kind: 'config'; readonly system: string; readonly read: () => Promise<Imported> };
+  | { readonly kind: 'network'; readonly read: () => Promise<Graph>; readonly asSystem?: Config }
+  | Config;
+
+type Config = { readonly kind: 'config'; readonly system: string; readonly read: () => Promise<Imported> };
 
 /**
  * Unicode NFC: some systems write a letter and its accent as two characters, which makes equal-looking names differ.
@@ -121,8 +124,23 @@ function xmlGraph(read: typeof readGraphml): (file: TextFile) => Parsed {
   };
 }
 
-function network(load: () => Promise<(text: string, name: string) => Graph>): (file: TextFile) => Parsed {
-  return ({ text, name }) => ({ kind: 'network', read: async () => (await load())(composed(text), baseName(name)) });
+function network(load: () => Promise<(text: string, name: string) => Graph>) {
+  return ({ text, name }: TextFile) =>
+    ({ kind: 'network', read: async () => (await load())(composed(text), baseName(name)) }) as const;
+}
+
+/** Boxes and arrows are a network of routers, or the parts of a system. */
+function diagram(
+  loadNetwork: Parameters<typeof network>[0],
+  loadDrawing: () => Promise<(text: string) => Drawing>,
+): (file: TextFile, format: string) => Parsed {
+  return (file, system) => {
+    const read = async (): Promise<Imported> => {
+      const [readDrawing, { importDrawing }] = await Promise.all([loadDrawing(), import('./drawings/system.ts')]);
+      return importDrawing(readDrawing(composed(file.text)));
+    };
+    return { ...network(loadNetwork)(file), asSystem: { kind: 'config', system, read } };
+  };
 }
 
 function config(load: () => Promise<(text: string) => Imported>): (file: TextFile, format: string) => Parsed {
@@ -156,8 +174,12 @@ export const formats: readonly Format[] = [
     recognises: {
       xml: (file) =>
         hasRoot(file, 'mxfile|mxGraphModel') || (hasRoot(file, 'svg') && file.start.includes('&lt;mxfile')),
+      text: ({ text }) => text.startsWith('%3CmxGraphModel'),
     },
-    read: network(async () => (await import('./graphs/drawio.ts')).readDrawio),
+    read: diagram(
+      async () => (await import('./graphs/drawio.ts')).readDrawio,
+      async () => (await import('./graphs/drawio.ts')).readDrawioDrawing,
+    ),
   },
   {
     name: 'GEXF',
@@ -175,6 +197,17 @@ export const formats: readonly Format[] = [
     mediaType: 'application/graphml+xml',
     recognises: { xml: () => true },
     read: xmlGraph(readGraphml),
+  },
+  {
+    name: 'Excalidraw',
+    holds: 'graph',
+    endings: ['.excalidraw'],
+    mediaType: 'application/vnd.excalidraw+json',
+    recognises: { json: (file) => file.holds(({ type }) => type === 'excalidraw' || type === 'excalidraw/clipboard') },
+    read: diagram(
+      async () => (await import('./graphs/excalidraw.ts')).readExcalidraw,
+      async () => (await import('./graphs/excalidraw.ts')).readExcalidrawDrawing,
+    ),
   },
   {
     name: 'HAR',
@@ -233,7 +266,10 @@ export const formats: readonly Format[] = [
     endings: ['.mmd'],
     mediaType: 'text/vnd.mermaid',
     recognises: { text: ({ start, text }) => isMermaid(start, text) },
-    read: network(async () => (await import('./graphs/mermaid.ts')).readMermaid),
+    read: diagram(
+      async () => (await import('./graphs/mermaid.ts')).readMermaid,
+      async () => (await import('./graphs/mermaid.ts')).readMermaidDrawing,
+    ),
   },
   {
     name: 'Compose',

@@ -2,6 +2,7 @@
 import type { PickedFile } from '../core/model/attachment.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { Pausable } from '../core/tape/tape.ts';
+import { objectIn } from '../core/util/json.ts';
 import {
   withAttachment,
   withAttachments,
@@ -11,14 +12,14 @@ import {
 import type { WithProgress } from '../io/captures/file.ts';
 import { summarizeCapture } from '../io/captures/scan.ts';
 import { BlockCache, type FileBytes } from '../io/file-bytes.ts';
-import { loadFile, readingTraffic, type Opened } from '../io/file.ts';
+import { asScenario, loadFile, readingTraffic, type Opened } from '../io/file.ts';
 import { scenarioOf } from '../io/scenarios/graph-scenario.ts';
 import { summaryOf } from '../io/scenarios/graph-summary.ts';
 import { graphProtocolsOf } from '../io/scenarios/offers.ts';
 import { InputError } from '../io/text/input-error.ts';
 import { holdsTraces } from '../io/traces/large-file.ts';
 import type { Catalog } from '../protocols/catalog.ts';
-import type { CaptureOptions, FileSummary, OpenFileRequest, Progress, Recording } from './contract.ts';
+import type { CaptureOptions, FileSummary, GraphSummary, OpenFileRequest, Progress, Recording } from './contract.ts';
 import { Urgency, type Jobs } from './jobs.ts';
 import type { Tasks } from './tasks.ts';
 
@@ -57,7 +58,10 @@ export class FileLoader {
     const packets = holdsTraces(bytes) ? null : await this.#perform(summarizeCapture(bytes));
     if (packets) return packets;
     const opened = await this.#load(request, catalog);
-    if (opened.kind === 'graph') return summaryOf(opened.graph, graphProtocolsOf(await catalog.registry()));
+    if (opened.kind === 'graph') {
+      const system = opened.isDrawing && (await this.#summarizeSystem(request, catalog));
+      return { ...summaryOf(opened.graph, graphProtocolsOf(await catalog.registry())), ...(system && { system }) };
+    }
     const scenario = opened.kind === 'recording' ? opened.recording.scenario : opened.scenario;
     return { kind: opened.kind, title: scenario.text.en.title };
   }
@@ -77,14 +81,29 @@ export class FileLoader {
     return withAttachments(recording, this.#readAttachment);
   }
 
-  async #load({ name, bytes: file, capture }: OpenFileRequest, catalog: Catalog): Promise<Opened> {
+  /** Undefined for a drawing that is only a network. */
+  async #summarizeSystem(request: OpenFileRequest, catalog: Catalog): Promise<GraphSummary['system']> {
+    try {
+      const { source } = asScenario(await this.#load({ ...request, simulate: true }, catalog));
+      const parts = Object.entries(objectIn(source?.document['parts'])).map(([name, part]) => ({
+        name,
+        kind: objectIn(part)['is'] as string,
+      }));
+      return { parts, isLikely: parts.some(({ kind }) => kind !== 'service' && kind !== 'clients') };
+    } catch (error) {
+      if (error instanceof InputError) return undefined;
+      throw error;
+    }
+  }
+
+  async #load({ name, bytes: file, capture, simulate }: OpenFileRequest, catalog: Catalog): Promise<Opened> {
     const readPackets: CaptureReader = (title, bytes, options) => {
       if (file instanceof Uint8Array) return this.#perform(readingTraffic(title, bytes, options));
       // The capture is the whole file, or is appended to a saved file's JSON; either way it is the file's last bytes.
       const blob = (file.blob as Blob).slice(file.blob.size - bytes.length);
       return this.#read(title, bytes, options, { id: file.id, blob });
     };
-    return loadFile(name, await bytesOf(file), catalog, { capture, readPackets });
+    return loadFile(name, await bytesOf(file), catalog, { capture, simulate, readPackets });
   }
 
   readonly #readAttachment: AttachmentReader = async ({ name, options, picked }) =>

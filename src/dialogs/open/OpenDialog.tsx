@@ -11,6 +11,7 @@ import { CaptureChoices, captureOptionsIn } from './CaptureChoices.tsx';
 import { awaitedCode } from '../../run/code/awaited-code.ts';
 import { CodeConsent } from './CodeConsent.tsx';
 import { defaultGraphOptions, GraphChoices, type GraphOptions } from './GraphChoices.tsx';
+import { DrawingChoices } from './DrawingChoices.tsx';
 import { ImportRuns } from './ImportRuns.tsx';
 import { limits } from '../../base/util/file-limits.ts';
 
@@ -182,7 +183,9 @@ function Choices({ summary, problem, opening, run }: ChoicesProps): ReactNode {
   const [choice, setChoice] = useState<GraphOptions>(() =>
     summary.kind === 'graph' ? defaultGraphOptions(summary) : {},
   );
-  return (
+  const system = summary.kind === 'graph' ? summary.system : undefined;
+  const runAsSystem = (): void => void run({ simulate: true });
+  const form = (
     <form
       className="filechoices"
       onSubmit={(event) => {
@@ -197,12 +200,24 @@ function Choices({ summary, problem, opening, run }: ChoicesProps): ReactNode {
       ) : (
         <p>{text(`open.${summary.kind}`, { title: summary.title })}</p>
       )}
-      {problem ? <ProblemLine problem={problem} /> : null}
+      {problem && !system?.isLikely ? <ProblemLine problem={problem} /> : null}
       <div className="dialogacts">
+        {system?.isLikely === false ? (
+          <button type="button" className="btn" disabled={opening} onClick={runAsSystem}>
+            {text('open.system.run')}
+          </button>
+        ) : null}
         <button type="submit" className="btn primary" disabled={opening}>
           {text(opening ? 'open.opening' : 'open.run')}
         </button>
       </div>
     </form>
+  );
+  return system?.isLikely ? (
+    <DrawingChoices parts={system.parts} problem={problem} opening={opening} run={runAsSystem}>
+      {form}
+    </DrawingChoices>
+  ) : (
+    form
   );
 }

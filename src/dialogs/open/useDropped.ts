@@ -10,7 +10,7 @@ function isTyping(event: Event): boolean {
 
 /** Brackets, a diagram's first word, a scenario's `run`, two lines that end in a value, or lines of two names each. */
 const FILE_LIKE =
-  /^\s*[<{[]|=\s*[\w.(]*[[{]|graph\b[^\n]{0,80}[[{]|(^|\n)(\s*(graph|flowchart)|run:)\s|([\d∞}]|inf)[\s,;|]*\n.*[\s,;|]\S{0,20}([\d∞}]|inf)|^(\S+[ \t,]\S+(\r?\n|$)){2,}$/i;
+  /^\s*[<{[]|^%3Cmx|=\s*[\w.(]*[[{]|graph\b[^\n]{0,80}[[{]|(^|\n)(\s*(graph|flowchart)|run:)\s|([\d∞}]|inf)[\s,;|]*\n.*[\s,;|]\S{0,20}([\d∞}]|inf)|^(\S+[ \t,]\S+(\r?\n|$)){2,}$/i;
 
 /** The pasted file, or pasted text that looks like a file's content. Prose pasted by mistake opens nothing. */
 function pastedFile(data: DataTransfer | null, name: string): File | null {

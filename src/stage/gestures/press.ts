@@ -23,7 +23,7 @@ export type Surface<Hit> = {
 };
 
 const CONTROLS =
-  'input, .cutpill, .hoveraction, .faultbutton, .instances button, .zoombuttons, .chips, .tools, .mapkey, [popover], dialog';
+  'input, .cutpill, .hoveraction, .faultbutton, .instances button, .roleguess, .turnarrow, .zoombuttons, .chips, .tools, .mapkey, [popover], dialog';
 
 /** Whether the pressed element is a control above the drawing. */
 export const isControl = (target: EventTarget | null): boolean => isWithin(target, CONTROLS);

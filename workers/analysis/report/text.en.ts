@@ -48,6 +48,8 @@ export const texts = {
     'The {from} file says nothing about traffic. Rates, workers, times of work and links under “Assumed” are Netsplit’s defaults, unless they were set afterwards.',
   'report.warning.left-out': 'Left out: {names}.',
   'report.warning.import-limit': '“{name}” was cut down to {maximum}.',
+  'report.warning.guessed-drawing':
+    'What each box is was guessed, and each arrow is taken for a call that every request makes.',
   'report.warning.guessed-roles':
     'What each container is and whom it calls was guessed. Calls may be missing or too many.',
   'report.warning.guessed-routes':

@@ -43,6 +43,7 @@ export const texts = {
     '{from} 文件不包含流量信息。下文的速率、线程数、处理时间和链路，除导入后另行设置的以外，都是 Netsplit 的默认值。',
   'report.warning.left-out': '没有采用：{names}。',
   'report.warning.import-limit': '“{name}”超出上限，按 {maximum} 计。',
+  'report.warning.guessed-drawing': '各方框的角色是推测的，每个箭头都按“每个请求调用一次”处理。',
   'report.warning.guessed-roles': '各容器的角色和调用关系是推测的，调用可能有遗漏，也可能多余。',
   'report.warning.guessed-routes': '假定 {name} 后面是不同的程序，请求由它们平分。',
   'report.warning.selector': '{name} 只表示在副本之间做选择，因此没有测试它的故障。',

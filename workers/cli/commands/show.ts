@@ -47,6 +47,7 @@ export async function show(
   const found = await findScenario(name, catalog, {
     capture: captureOptionsOf(flags),
     mask: flags.mask,
+    simulate,
     terminal,
     more,
   });

@@ -123,6 +123,8 @@ function joinTraces(files: readonly string[]): FileBytes {
 export type InputOptions = {
   readonly capture?: CaptureOptions;
   readonly mask?: boolean | undefined;
+  /** Reads a drawing as a system. */
+  readonly simulate?: true | undefined;
   readonly terminal?: Terminal;
   /** Further files of traces. */
   readonly more?: readonly string[] | undefined;
@@ -170,7 +172,7 @@ export async function loadTrusted<Value>(
   file: string,
   catalog: Catalog,
   take: (opened: Opened) => Value,
-  { capture, mask, terminal, more }: InputOptions = {},
+  { capture, mask, simulate, terminal, more }: InputOptions = {},
   readCode = readSource,
 ): Promise<Value> {
   const readBeside = async (name: string): Promise<string> => {
@@ -186,7 +188,13 @@ export async function loadTrusted<Value>(
     return source;
   };
   if (isCodeFile(file)) (await import('./algorithm.ts')).trust(file, readSource(file));
-  return loadWith(file, catalog, take, { readBeside, capture, mask, readPackets: readWithProgress(terminal) }, more);
+  return loadWith(
+    file,
+    catalog,
+    take,
+    { readBeside, capture, mask, simulate, readPackets: readWithProgress(terminal) },
+    more,
+  );
 }
 
 /** The files that a command reads: its scenario unless that is built in, `--with`, `--set NAME=@FILE`, `--merge`. */

@@ -37,6 +37,8 @@ export type OpenFileRequest = {
   readonly costDivide?: number;
   /** Treats a directed edge without a reverse edge as a one-way link. Default: every link works in both directions. */
   readonly directed?: boolean;
+  /** Opens a drawing as the system that it shows. */
+  readonly simulate?: true;
   readonly capture?: CaptureOptions;
 };
 
@@ -92,6 +94,11 @@ export type GraphSummary = {
   }[];
   /** Messages for the user (translation key and arguments) on what the file's parser had to guess or skip. */
   readonly notes: readonly { readonly key: string; readonly args: NoteArgs }[];
+  /** For a drawing that can run as a system: its parts. `isLikely`: some box is named or shaped like one. */
+  readonly system?: {
+    readonly parts: readonly { readonly name: string; readonly kind: string }[];
+    readonly isLikely: boolean;
+  };
 };
 
 /** A protocol that the user can choose to run on a hand-drawn network. The fields come from its `Placement`. */

@@ -17,6 +17,10 @@ export function readPartPositions({ positions, parts }: JsonObject): PartPositio
   return Object.fromEntries(entries);
 }
 
+/** Whether the system was guessed from a drawing. */
+export const isDrawn = (document: JsonObject | undefined): boolean =>
+  isObject(document?.['imported']) && document['imported']['drawn'] === true;
+
 const clamp = (coordinate: number): number => Math.max(-1e6, Math.min(1e6, coordinate));
 
 /** Writes the positions that the user has chosen, if any, into the scenario's source. */

@@ -47,7 +47,7 @@ type Service = {
 };
 
 const SERVICES_MAX = 60;
-const CLIENTS = { is: 'clients', rate: '20/s' };
+export const CLIENTS = { is: 'clients', rate: '20/s' };
 
 const isProgram = ({ kind }: Service): boolean => kind === 'service' || kind === 'balancer';
 const isBroker = ({ kind }: Service): boolean => brokerKinds.includes(kind);
@@ -81,14 +81,19 @@ function withReachedPods(container: Container, all: readonly Container[], leftOu
   return { ...container, replicas: fewest.count };
 }
 
-/** Copies of a database's container do not replicate each other. */
-function countInstances({ name, replicas }: Container, kind: KindName, leftOut: Omission[], before = 0): number {
+export function findCountMax(kind: KindName): number {
   const limit = partKinds[kind].settings['count'] ?? partKinds[kind].settings['brokers'];
-  const most = limit?.type === 'integer' && kind !== 'database' ? (limit.maximum ?? 1) : 1;
-  return limitTo(most, before + replicas, `${name}: replicas`, leftOut);
+  return limit?.type === 'integer' ? (limit.maximum ?? 1) : 1;
 }
 
-function reachedFrom(starts: Iterable<Service>): ReadonlySet<Service> {
+/** Copies of a database's container do not replicate each other. */
+function countInstances({ name, replicas }: Container, kind: KindName, leftOut: Omission[], before = 0): number {
+  return limitTo(kind === 'database' ? 1 : findCountMax(kind), before + replicas, `${name}: replicas`, leftOut);
+}
+
+export function reachedFrom<Node extends { readonly needs: ReadonlySet<Node> }>(
+  starts: Iterable<Node>,
+): ReadonlySet<Node> {
   const reached = new Set(starts);
   for (const service of reached) for (const next of service.needs) reached.add(next);
   return reached;

@@ -17,6 +17,8 @@ export type Imported = {
   readonly leftOut: readonly Omission[];
   /** The parts' kinds were guessed, and a label can correct them. */
   readonly guessesRoles?: true;
+  /** The parts and their arrows were guessed from a drawing, and the page offers to correct them. */
+  readonly drawn?: true;
   /** The balancers that model a Kubernetes Service, or an upstream inside a proxy. */
   readonly selectors?: readonly string[];
   /** The proxies before different programs, whose shares of the requests are assumed. */

@@ -10,7 +10,7 @@ const LIMITS_MAX = 100;
 /** @throws InputError */
 export function expandImported(
   system: string,
-  { document, leftOut, guessesRoles, selectors = [], proxies = [] }: Imported,
+  { document, leftOut, guessesRoles, drawn, selectors = [], proxies = [] }: Imported,
   fileName: string,
   registry: Registry,
 ): Scenario {
@@ -22,6 +22,7 @@ export function expandImported(
     leftOut: listNames(leftOut),
     ...(limits.length > 0 && { limits }),
     ...(guessesRoles && { guessesRoles }),
+    ...(drawn && { drawn }),
     ...(selectors.length > 0 && { selectors }),
     ...(proxies.length > 0 && { proxies }),
     ...(assumedWork && { assumedWork }),

@@ -78,6 +78,12 @@ function guessByCommand(container: Container) {
 
 const withoutTag = (image = ''): string => image.slice(0, 300).replace(/(:[^/@]*)?(@.*)?$/s, '');
 
+/** What one word of a name tells, in a container's or in a drawn box's. `null`: a tool beside the system. */
+export function findRoleOfWord(word: string): KindName | null | undefined {
+  if (TOOL.test(word)) return null;
+  return stores.find((store) => store.word.test(word))?.kind ?? (PROXY.test(word) ? 'balancer' : undefined);
+}
+
 function tellsRole(name: string): boolean {
   const isStore = stores.some(({ word }) => name.split('_').some((each) => word.test(each)));
   return isStore || [TOOL, JOB, PROXY].some((known) => known.test(name));
@@ -102,7 +108,7 @@ export const isSidecar = (container: Pick<Container, 'image' | 'name'>): boolean
   [TOOL, SIDECAR].some((known) => known.test(nameImage(container)));
 
 /** The name that `web1`, `web-b` and `web-canary` share. */
-export const stemOf = ({ name }: Container): string =>
+export const stemOf = ({ name }: Pick<Container, 'name'>): string =>
   name.replace(/[-_]?\d+$|(^|[-_])([a-z]|v\d+|blue|green|stable|canary|backup)$/, '');
 
 /** Replicas run the same image in the same way. If their names say so, they may differ in version and settings. */
@@ -116,9 +122,13 @@ export function areReplicas(one: Container, other: Container): boolean {
 
 /** The proxy that a container runs, if a balancer can be like it. */
 export function findProxy(container: Container): string | undefined {
-  const names = `${findProgram(container).split(' ')[0]} ${container.image ?? container.name} ${nameImage(container)}`;
-  return /nginx|openresty|haproxy|envoy/.exec(names.toLowerCase())?.[0].replace('openresty', 'nginx');
+  return findProxyIn(
+    `${findProgram(container).split(' ')[0]} ${container.image ?? container.name} ${nameImage(container)}`,
+  );
 }
+
+export const findProxyIn = (text: string): string | undefined =>
+  /nginx|openresty|haproxy|envoy/.exec(text.toLowerCase())?.[0].replace('openresty', 'nginx');
 
 /**
  * A word in a name is weak evidence: `orders-db` is a database only if it calls nobody, and `seed` is a job only if it

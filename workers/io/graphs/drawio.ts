@@ -8,19 +8,20 @@ import { fileError } from '../text/file-error.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { parseXml, type XmlElement } from '../text/xml.ts';
 import { numberOf, type Attribute } from './attributes.ts';
+import { drawingOfCanvas, type Bounds } from './canvas.ts';
+import { splitLines, type Drawing } from './drawing.ts';
 import { graphOf, LINKS_MAX, NODES_MAX, type Graph, type Note } from './graph.ts';
 import type { FoundLink } from './links.ts';
 
 type Cell = {
   readonly id: string;
   readonly label: string;
+  readonly lines: readonly string[];
   readonly style: ReadonlyMap<string, string>;
   readonly element: XmlElement;
   /** The attributes from "Edit Data". */
   readonly data: ReadonlyMap<string, string>;
 };
-
-type Box = DrawingPosition & { readonly width: number; readonly height: number };
 
 const childOf = (element: XmlElement | undefined, tag: string): XmlElement | undefined =>
   element?.children.find((child) => child.tag === tag);
@@ -47,7 +48,7 @@ function inflated(text: string): string {
   }
 }
 
-function plainText(html: string): string {
+function linesOf(html: string): readonly string[] {
   const entities = new Map([
     ['&nbsp;', ' '],
     ['&lt;', '<'],
@@ -55,12 +56,18 @@ function plainText(html: string): string {
     ['&amp;', '&'],
     ['&quot;', '"'],
   ]);
-  return html
-    .replace(/<(?:br|\/?div|\/?p)\b[^<>]*>/gi, ' ')
+  const plain = html
+    .replace(/<(?:br|hr|\/?div|\/?p|\/?li|\/?h\d)\b[^<>]*>/gi, '\n')
     .replace(/<\/?[a-z][^<>]*>/gi, '')
-    .replace(/&\w+;/g, (entity) => entities.get(entity) ?? entity)
-    .replace(/\s+/g, ' ')
-    .trim();
+    .replace(/&\w+;/g, (entity) => entities.get(entity) ?? entity);
+  return splitLines(plain);
+}
+
+/** The shapes of C4 keep their words as data, and `%c4Name%` in the label. */
+function withPlaceholders({ attributes }: XmlElement): string {
+  const label = attributes.get('label') ?? attributes.get('value') ?? '';
+  if (attributes.get('placeholders') !== '1') return label;
+  return label.replace(/%(\w+)%/g, (written, name: string) => attributes.get(name)?.slice(0, 200) ?? written);
 }
 
 function cellsOf(page: XmlElement): readonly Cell[] {
@@ -71,9 +78,11 @@ function cellsOf(page: XmlElement): readonly Cell[] {
   return (childOf(model, 'root')?.children ?? []).map((outer) => {
     const element = childOf(outer, 'mxCell') ?? outer;
     const style = (element.attributes.get('style') ?? '').split(';').map((entry) => entry.split('='));
+    const lines = linesOf(withPlaceholders(outer));
     return {
       id: outer.attributes.get('id') ?? '',
-      label: plainText(outer.attributes.get('label') ?? outer.attributes.get('value') ?? ''),
+      label: lines.join(' '),
+      lines,
       style: new Map(style.map(([name = '', value = '']) => [name, value])),
       element,
       data: outer === element ? new Map<string, string>() : outer.attributes,
@@ -106,9 +115,9 @@ function distanceToLine(point: DrawingPosition, from: DrawingPosition, to: Drawi
 class Page {
   readonly #cells: ReadonlyMap<string, Cell>;
   /** The shapes' boxes, positioned by their centres. */
-  readonly shapes = new Map<Cell, Box>();
+  readonly shapes = new Map<Cell, Bounds>();
   /** The shapes that a loose end can touch, the smallest first. */
-  readonly #targets: readonly (Box & { readonly cell: Cell })[];
+  readonly #targets: readonly (Bounds & { readonly cell: Cell })[];
   /** Ends that touch a shape without being attached to it. */
   loose = 0;
 
@@ -181,36 +190,75 @@ function attachNumbers({ shapes }: Page, texts: readonly Cell[], connectors: rea
   return count;
 }
 
-function linkOf(
-  { cell: { style, data }, from, to, label }: Connector,
-  ids: ReadonlyMap<Cell, string>,
-): Omit<FoundLink, 'place'> {
+/** The ends in the order in which the arrow points. */
+function orient<End>({ style }: Cell, from: End, to: End) {
   const [atStart, atEnd] = [(style.get('startArrow') ?? 'none') !== 'none', style.get('endArrow') !== 'none'];
-  const [source, target] = atStart && !atEnd ? [to, from] : [from, to];
+  return { ...(atStart && !atEnd ? { from: to, to: from } : { from, to }), directed: atStart !== atEnd };
+}
+
+function linkOf({ cell, from, to, label }: Connector, ids: ReadonlyMap<Cell, string>): Omit<FoundLink, 'place'> {
+  const { from: source, to: target, directed } = orient(cell, ids.get(from)!, ids.get(to)!);
   const attributes = new Map<string, Attribute>(
-    [...data].filter(([name]) => name !== 'label' && name !== 'placeholders'),
+    [...cell.data].filter(([name]) => name !== 'label' && name !== 'placeholders'),
   );
   if (label !== '') attributes.set('label', label.replace(/^(\d+),(\d{1,2})$/, '$1.$2'));
-  return { source: ids.get(source)!, target: ids.get(target)!, directed: atStart !== atEnd, attributes };
+  return { source, target, directed, attributes };
+}
+
+/** draw.io puts its XML on the clipboard escaped as in a URL. */
+function unescaped(text: string): string {
+  try {
+    return decodeURIComponent(text).normalize('NFC');
+  } catch {
+    throw fileError('drawio.damaged');
+  }
 }
 
 function pagesOf(text: string): readonly XmlElement[] {
-  const outer = parseXml(text);
+  const outer = parseXml(text.startsWith('%3C') ? unescaped(text) : text);
   const root = outer.tag === 'svg' ? parseXml(outer.attributes.get('content') ?? '') : outer;
   return root.tag === 'mxfile' ? root.children.filter(({ tag }) => tag === 'diagram') : [root];
 }
 
-/** Reads the first page. @throws InputError */
-export function readDrawio(text: string, name: string): Graph {
+function readFirstPage(text: string) {
   const pages = pagesOf(text);
   const cells = pages[0] ? cellsOf(pages[0]) : [];
   if (cells.length > 2 * (NODES_MAX + LINKS_MAX)) throw fileError('graph.many-edges', { maximum: LINKS_MAX });
   const page = new Page(cells);
   const labels = new Map(cells.filter(({ label }) => label !== '').map((cell) => [parentOf(cell), cell.label]));
   const edges = cells.filter(isEdge);
+  return { pages, cells, page, edges, labelOf: (edge: Cell): string => edge.label || (labels.get(edge.id) ?? '') };
+}
+
+/** An icon is named by its stencil or by the file of its picture, and a plain shape by a word of its style. */
+function nameShape({ style }: Cell): string {
+  const picture = /([\w-]{1,60})\.(svg|png)$/.exec(style.get('image')?.slice(-70) ?? '')?.[1];
+  const words = [...style].flatMap(([name, value]) => (value === '' && !/[A-Z]/.test(name) ? name : []));
+  const stencil = style.get('resIcon') ?? style.get('prIcon') ?? picture ?? style.get('shape') ?? words.join(' ');
+  return stencil.split('.').at(-1)!;
+}
+
+/** Reads the first page. @throws InputError */
+export function readDrawioDrawing(text: string): Drawing {
+  const { pages, page, edges, labelOf } = readFirstPage(text);
+  const shapes = [...page.shapes].map(([cell, bounds]) => {
+    const shape = nameShape(cell);
+    return { ...bounds, id: cell.id, lines: cell.lines, shape, isText: isText(cell) };
+  });
+  const arrows = edges.map((edge) => ({
+    ...orient(edge, page.shapeAt(edge, 'source')?.id, page.shapeAt(edge, 'target')?.id),
+    label: labelOf(edge),
+  }));
+  const otherPages = pages.slice(1).map(({ attributes }, at) => attributes.get('name') ?? `${at + 2}`);
+  return { ...drawingOfCanvas(shapes, arrows), otherPages };
+}
+
+/** Reads the first page. @throws InputError */
+export function readDrawio(text: string, name: string): Graph {
+  const { pages, cells, page, edges, labelOf } = readFirstPage(text);
   const attachedLines = edges.flatMap((cell): Connector[] => {
     const [from, to] = [page.shapeAt(cell, 'source'), page.shapeAt(cell, 'target')];
-    return from && to ? [{ cell, from, to, label: cell.label || (labels.get(cell.id) ?? '') }] : [];
+    return from && to ? [{ cell, from, to, label: labelOf(cell) }] : [];
   });
   const isRemark = (cell: Cell): boolean => isText(cell) && !isName(cell);
   const connectors = attachedLines.filter(({ from, to }) => !isRemark(from) && !isRemark(to));
@@ -224,7 +272,7 @@ export function readDrawio(text: string, name: string): Graph {
   const areNames = new Set(nodes.map(({ label }) => label)).size === nodes.length && nodes.every(isName);
   const ids = new Map(nodes.map((cell) => [cell, areNames ? cell.label : cell.id]));
   const placeIn = placesIn(text);
-  const isPlain = pages[0]?.text === '' && !text.includes('<svg');
+  const isPlain = pages[0]?.text === '' && !/^%3C|<svg/.test(text);
   const placeOf = ({ element }: Cell) => placeIn(isPlain ? element.offset : 0);
   const graph = graphOf({
     name,

@@ -2,6 +2,7 @@
 import { fileError } from '../text/file-error.ts';
 import { shown } from '../text/input-error.ts';
 import { MERMAID_START } from './detect.ts';
+import { SHAPES_MAX, splitLines, type Box, type Drawing } from './drawing.ts';
 import type { Graph } from './graph.ts';
 import type { FoundLink } from './links.ts';
 import { Mentions } from './mentions.ts';
@@ -25,11 +26,24 @@ const LOOKS =
   /(?:(?:style|classDef|class|linkStyle|click|direction)[ \t][^\n;]*|acc(?:Title|Descr)\s*(?::.*|\{[^}]*\})|\w+@\{\s*(?:animat|curve)[^}]*\})/y;
 const NESTING_MAX = 50;
 const END = /end(?![\w-])/y;
-const SUBGRAPH = /subgraph\b[ \t]*([^\s[;]*)[^\n;]*/y;
+/** `subgraph id [title]`, or only a title, which is then the id too. */
+const SUBGRAPH = /subgraph\b((?:"[^"]*"|[^\n;["])*)(\[(?:"[^"]*"|[^\n"])*\])?[^\n;]*/y;
 
-function plainText(text: string): string {
-  const inner = /"([^"]*)"/.exec(text)?.[1] ?? text.replace(/^[[({>/\\]+|[\])}/\\]+$/g, '');
-  return inner.replace(/<[^<>]*>|\bfa\w?:fa-[\w-]+|\\n|\*\*|`/g, ' ').trim();
+const MARKUP = /<[^<>]*>|\bfa\w?:fa-[\w-]+|\\n|\*\*|`/g;
+
+const innerText = (text: string): string => /"([^"]*)"/.exec(text)?.[1] ?? text.replace(/^[[({>/\\]+|[\])}/\\]+$/g, '');
+
+const plainText = (text: string): string => innerText(text).replace(MARKUP, ' ').trim();
+
+function linesOf(text: string): readonly string[] {
+  const broken = innerText(text).replace(/<br[^<>]*>|\\n/gi, '\n');
+  return splitLines(broken.replace(MARKUP, ' ').replace(/[&#]\w+;/g, ' '));
+}
+
+/** @param written the brackets with the text, or the data after `@` */
+function nameShape(written: string): string {
+  if (written.startsWith('[(')) return 'cylinder';
+  return /(?:\bshape:\s*"?|\bicon:\s*"?\w+:|\bfa\w?:fa-)([\w-]+)/.exec(written)?.[1] ?? '';
 }
 
 type Chain = {
@@ -42,11 +56,13 @@ class Flowchart {
   readonly mentions = new Mentions();
   /** The nodes of each subgraph, with those of the subgraphs in it. */
   readonly subgraphs = new Map<string, Set<string>>();
-  readonly #open: Set<string>[] = [];
+  /** The nodes and the subgraphs. */
+  readonly boxes = new Map<string, Box>();
+  readonly #open: string[] = [];
   /** The subgraph that first mentions a node has it. */
   readonly #placed = new Set<string>();
   /** A link may end at a subgraph that is defined later, so links wait for the end of the text. */
-  readonly #chains: Chain[] = [];
+  readonly chains: Chain[] = [];
   readonly #text: string;
   #at: number;
   #line: number;
@@ -60,23 +76,32 @@ class Flowchart {
   read(): void {
     while (this.#take(BETWEEN) && this.#at < this.#text.length) {
       const subgraph = this.#take(SUBGRAPH);
-      if (subgraph) this.#begin(subgraph[1]!);
+      if (subgraph) this.#begin(plainText(subgraph[1]!.replace(/%%.*|:::.*/, '')), subgraph[2]);
       else if (this.#take(END)) this.#open.pop();
       else if (!this.#take(LOOKS)) this.#chain();
     }
-    for (const { sources, targets, edge } of this.#chains) {
+  }
+
+  graph(name: string): Graph {
+    for (const { sources, targets, edge } of this.chains) {
       const ends = this.#members(targets);
       for (const source of this.#members(sources)) {
         for (const target of ends) this.mentions.link({ ...edge, source, target });
       }
     }
+    return this.mentions.graph(name, new Set(this.subgraphs.keys()));
   }
 
-  #begin(id: string): void {
+  #describe(id: string, described: Partial<Box>): void {
+    this.boxes.set(id, { id, lines: [id], shape: '', ...this.boxes.get(id), ...described });
+  }
+
+  #begin(id: string, title: string | undefined): void {
     if (this.#open.length >= NESTING_MAX) throw fileError('mermaid.syntax', { line: this.#line, found: 'subgraph' });
-    const members = this.subgraphs.get(id) ?? new Set();
-    this.subgraphs.set(id, members);
-    this.#open.push(members);
+    this.subgraphs.set(id, this.subgraphs.get(id) ?? new Set());
+    this.#describe(id, { frame: this.#open.at(-1), ...(title && { lines: linesOf(title) }) });
+    this.#placed.add(id);
+    this.#open.push(id);
   }
 
   /** A link to a subgraph reaches each of its nodes. An empty one stands as a node. */
@@ -106,10 +131,15 @@ class Flowchart {
       }
       const label = shape ?? /label:\s*("[^"]*"|[^,]*)/.exec(data)?.[1];
       this.mentions.node(id, { line: this.#line, column: 1 }, label ? [['label', plainText(label)]] : []);
+      this.#describe(id, {
+        ...(label && { lines: linesOf(label) }),
+        ...((shape ?? data) && { shape: nameShape(shape ?? data) }),
+      });
       ids.push(id);
       if (this.#open.length > 0 && !this.#placed.has(id)) {
         this.#placed.add(id);
-        for (const members of this.#open) members.add(id);
+        this.#describe(id, { frame: this.#open.at(-1) });
+        for (const open of this.#open) this.subgraphs.get(open)!.add(id);
       }
     } while (this.#take(AND));
     return ids;
@@ -126,7 +156,7 @@ class Flowchart {
       const attributes = new Map(label === undefined ? [] : [['label', plainText(label)]]);
       const edge = { directed: arrow.endsWith('>') && !back, attributes, place: { line: this.#line, column: 1 } };
       // An invisible link only steers the layout.
-      if (!arrow.startsWith('~')) this.#chains.push({ sources, targets, edge });
+      if (!arrow.startsWith('~')) this.chains.push({ sources, targets, edge });
       sources = targets;
     }
   }
@@ -136,7 +166,7 @@ class Flowchart {
  * Reads a flowchart, by itself or as the only diagram of a Markdown file.
  * @throws InputError that names the line
  */
-export function readMermaid(written: string, name: string): Graph {
+function readFlowchart(written: string): Flowchart {
   const text = written.replace(/\r\n?/g, '\n');
   const fences = [...text.matchAll(/^```mermaid/gm)];
   if (fences.length > 1) throw fileError('mermaid.several', { count: fences.length });
@@ -147,5 +177,19 @@ export function readMermaid(written: string, name: string): Graph {
   const end = text.indexOf('\n```', at);
   const chart = new Flowchart(end < 0 ? text : text.slice(0, end), at);
   chart.read();
-  return chart.mentions.graph(name, new Set(chart.subgraphs.keys()));
+  return chart;
+}
+
+export const readMermaid = (text: string, name: string): Graph => readFlowchart(text).graph(name);
+
+export function readMermaidDrawing(text: string): Drawing {
+  const { boxes, chains } = readFlowchart(text);
+  const count = chains.reduce((sum, { sources, targets }) => sum + sources.length * targets.length, 0);
+  if (Math.max(boxes.size, count) > SHAPES_MAX) throw fileError('drawing.large', { maximum: SHAPES_MAX });
+  const arrows = chains.flatMap(({ sources, targets, edge: { directed, attributes } }) =>
+    sources.flatMap((from) =>
+      targets.map((to) => ({ from, to, directed, label: String(attributes.get('label') ?? '') })),
+    ),
+  );
+  return { boxes: [...boxes.values()], arrows };
 }

@@ -2,6 +2,7 @@
 import { findSampling } from './fit/arrivals.ts';
 import { compareEndpoints } from './fit/check.ts';
 import { balancerBefore } from './fit/model.ts';
+import { isDrawn } from '../../core/model/part-positions.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { NodeId, NodeSpec } from '../../core/model/topology.ts';
@@ -77,6 +78,8 @@ function textsOf({ id, text: { en, zh } }: Scenario, { sampled }: Traffic) {
 
 /** @throws InputError where the capture has nothing that could be simulated */
 export function simulated(capture: Scenario, registry: Registry): Scenario {
+  // A drawing is a system as soon as it is read.
+  if (isDrawn(capture.source?.document)) return capture;
   const hosts = capture.topology.nodes;
   const traffic = trafficIn(capture);
   const setting = brokerSetting(traffic, hosts, registry) ?? systemSetting(traffic, partNames(hosts));

@@ -1,9 +1,9 @@
-import { useLayoutEffect, useMemo, useRef, type ReactNode } from 'react';
+import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { enclose } from '../../../../workers/analysis/diagram/boxes.ts';
 import { listFrames, placeCards } from '../../../../workers/analysis/diagram/layout.ts';
 import { rerouteMoved, routeArrows } from '../../../../workers/analysis/diagram/routes.ts';
-import { readPartPositions } from '../../../../workers/core/model/part-positions.ts';
+import { isDrawn, readPartPositions } from '../../../../workers/core/model/part-positions.ts';
 import type { ShortForm } from '../../../../workers/service/contract.ts';
 import { formatDuration } from '../../../base/i18n/format.ts';
 import { useText } from '../../../base/i18n/text.ts';
@@ -18,6 +18,7 @@ import { Arrows } from './Arrows.tsx';
 import { regionsOf } from './document.ts';
 import { editingOf, type Editing } from './editing.ts';
 import { handlePart, handleSheet, useGestures, type Sheet } from './gestures.tsx';
+import { Guesses } from './Guesses.tsx';
 import { makeRoom } from './marks.ts';
 import { Palette } from './Palette.tsx';
 import { PartCard, PartDetails } from './PartCard.tsx';
@@ -87,6 +88,8 @@ function Drawing({ editing, form }: Props): ReactNode {
   const shown = { editing, form, frame: useFrame(editing.session), measures: useMeasures(editing.session) };
   const lit = routes.flatMap(({ from, to }) => (from === pointed || to === pointed ? [from, to] : []));
   const sole = cards.find(({ part }) => selected.length === 1 && part === selected[0]);
+  const [showsGuesses, showGuesses] = useState(true);
+  const hasGuesses = isDrawn(form.document) && !marks;
   const states = {
     detailed: camera.k >= DETAILED,
     // At the speed of a playing run a message lasts less than a frame, so dots show the measured rates instead.
@@ -126,17 +129,29 @@ function Drawing({ editing, form }: Props): ReactNode {
                 />
               ))}
             <Arrows {...shown} routes={routes} system={shown.measures?.system} />
+            {hasGuesses && showsGuesses ? <Guesses sheet={sheet} form={form} bounds={bounds} /> : null}
             {states.flowing ? null : <Requests session={editing.session} routes={routes} />}
           </div>
           <footer>
-            <ZoomButtons {...sheet} />
+            <ZoomButtons {...sheet}>
+              {hasGuesses ? (
+                <button
+                  type="button"
+                  className="viewbutton"
+                  aria-pressed={showsGuesses}
+                  onClick={() => showGuesses(!showsGuesses)}
+                >
+                  {text('system.guesses')}
+                </button>
+              ) : null}
+            </ZoomButtons>
             <SharedRegions sheet={sheet} form={form} />
             {sole ? (
               <p className="only-desk">
                 <b>{sole.part}</b> <PartDetails {...shown} card={sole} />
               </p>
             ) : (
-              <p className="only-desk hues">{text('system.hues')}</p>
+              <Hint isGuessing={hasGuesses && showsGuesses} />
             )}
           </footer>
         </>
@@ -146,7 +161,16 @@ function Drawing({ editing, form }: Props): ReactNode {
   );
 }
 
-function ZoomButtons({ editing, camera }: Sheet): ReactNode {
+function Hint({ isGuessing }: { readonly isGuessing: boolean }): ReactNode {
+  const text = useText();
+  return (
+    <p className={classes('only-desk', { hues: !isGuessing })}>
+      {text(isGuessing ? 'system.guesses.how' : 'system.hues')}
+    </p>
+  );
+}
+
+function ZoomButtons({ editing, camera, children }: Sheet & { readonly children: ReactNode }): ReactNode {
   const text = useText();
   const tidy = (): void => {
     recordPartPositions(editing.session, {});
@@ -165,6 +189,7 @@ function ZoomButtons({ editing, camera }: Sheet): ReactNode {
       <button type="button" className="viewbutton" onClick={tidy}>
         {text('system.tidy')}
       </button>
+      {children}
     </div>
   );
 }

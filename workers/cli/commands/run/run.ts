@@ -12,7 +12,7 @@ import { duration, findRun, inputsOf, wholeNumber } from '../../system/input.ts'
 import { interruptedStatus, isInterrupted } from '../../system/interrupt.ts';
 import { checkOutputs, emptyFileText, writeFile } from '../../system/output.ts';
 import { networkWarnings } from './replay.ts';
-import { addedInterventions, prepared, type ScenarioOptions } from '../shared/prepare.ts';
+import { addedInterventions, prepared, warnOfUnusedSimulate, type ScenarioOptions } from '../shared/prepare.ts';
 import { CommandError, jsonText, type Terminal } from '../../system/terminal.ts';
 import { StepsReader, stepRecorderOf } from '../../../analysis/steps.ts';
 import { checkFormat, stepsWarnings, writeSteps, type StepsOptions } from '../shared/steps.ts';
@@ -136,8 +136,9 @@ function checkOptions(options: RunOptions): void {
 
 /** Finds the scenario or recording, with `more` files of traces. Loads the protocols that `--set` or `--bug` need. */
 async function loadRun(name: string, more: readonly string[], options: RunOptions, { terminal, catalog }: Context) {
-  const { mask } = options;
-  const found = await findRun(name, catalog, { capture: captureOptionsOf(options), mask, terminal, more });
+  const { mask, simulate } = options;
+  const found = await findRun(name, catalog, { capture: captureOptionsOf(options), mask, simulate, terminal, more });
+  warnOfUnusedSimulate(options, found, terminal);
   warnOfUnusedMask(options, found, terminal);
   const isChanged = !found.recording && (options.set?.length || options.bug?.length);
   return isChanged ? { ...found, registry: await registryFor(found.scenario, catalog) } : found;

@@ -21,11 +21,10 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import { finish } from '../../../core/util/finish.ts';
 import { registryFor } from '../../../io/scenarios/needs.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
-import { findScenario } from '../../system/input.ts';
 import { CommandError, jsonText, table, linesText } from '../../system/terminal.ts';
 import { describeSteps, findSuggestedSteps, metricName } from './key-steps.ts';
 import { answerLastAction } from './last-action.ts';
-import { addedInterventions, prepared, type ScenarioOptions } from '../shared/prepare.ts';
+import { addedInterventions, loadScenario, prepared, type ScenarioOptions } from '../shared/prepare.ts';
 import { noEffect } from '../../unused-options.ts';
 import { warn } from '../shared/warnings.ts';
 import { strictStatus, type StrictOptions } from '../../system/strict.ts';
@@ -132,7 +131,7 @@ function reportText(
 /** Answers a scenario's question, or the last action of `--with`. @returns 1 where an expectation is missed */
 export async function trySuggestion(context: Context, name: string, options: TryOptions): Promise<number> {
   const { terminal, catalog } = context;
-  const found = await findScenario(name, catalog, { terminal });
+  const found = await loadScenario(name, options, context);
   // A setting may exchange the scenario's protocols for others.
   const registry = await registryFor(found.scenario, catalog);
   const { scenario, warnings } = prepared({ scenario: found.scenario, registry }, options);

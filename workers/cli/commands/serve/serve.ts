@@ -10,7 +10,7 @@ import { codeOf, wholeNumber } from '../../system/input.ts';
 import { CommandError, type Terminal } from '../../system/terminal.ts';
 import type { Context } from '../shared/context.ts';
 
-export type ServeOptions = { readonly port?: string; readonly open: boolean };
+export type ServeOptions = { readonly port?: string; readonly open: boolean; readonly simulate?: true };
 
 const PORT_MAX = 65_535;
 
@@ -85,7 +85,8 @@ export async function serve(
   if (!existsSync(path.join(folder, 'index.html'))) {
     throw new CommandError('the page is not there: {folder} is missing', { folder });
   }
-  const served = file === undefined ? undefined : new ServedFile(file, catalog, { terminal });
+  const served =
+    file === undefined ? undefined : new ServedFile(file, catalog, { terminal, simulate: options.simulate });
   const server = pageServer(folder, served);
   try {
     const first = await served?.latest;

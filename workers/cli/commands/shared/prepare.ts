@@ -7,7 +7,9 @@ import { withExpectations } from '../../../io/scenarios/expectations.ts';
 import { readTrace, traceWarnings } from '../../../io/scenarios/trace.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { readFile, wholeNumber, findScenario } from '../../system/input.ts';
-import { CommandError } from '../../system/terminal.ts';
+import { CommandError, type Terminal } from '../../system/terminal.ts';
+import { noEffect } from '../../unused-options.ts';
+import { isDrawn } from '../../../core/model/part-positions.ts';
 import type { Warning } from '../../../io/scenarios/warnings.ts';
 import { declaring } from '../../../io/scenarios/short/source.ts';
 import { readInterventions } from '../../../io/scenarios/added-interventions.ts';
@@ -16,6 +18,7 @@ import type { Runnable } from '../../../analysis/runs/run.ts';
 
 /** The options that change a scenario before it runs. */
 export type ScenarioOptions = {
+  readonly simulate?: true;
   readonly seed?: string;
   readonly set?: readonly string[];
   readonly bug?: readonly string[];
@@ -80,7 +83,20 @@ export function prepared(
   return { scenario: withExpectations(changed, options.expect ?? [], registry), registry, warnings };
 }
 
+export function warnOfUnusedSimulate({ simulate }: ScenarioOptions, { scenario }: Runnable, terminal: Terminal): void {
+  if (!simulate || isDrawn(scenario.source?.document)) return;
+  terminal.fail(
+    `netsplit: ${noEffect('--simulate', 'here: it is for drawings, and with `show` for recorded traffic')}`,
+  );
+}
+
+export async function loadScenario(name: string, options: ScenarioOptions, { catalog, terminal }: Context) {
+  const found = await findScenario(name, catalog, { terminal, simulate: options.simulate });
+  warnOfUnusedSimulate(options, found, terminal);
+  return found;
+}
+
 /** A scenario by its id or from a file, with the options applied. */
-export async function loadPrepared(name: string, options: ScenarioOptions, { catalog, terminal }: Context) {
-  return prepared(await findScenario(name, catalog, { terminal }), options);
+export async function loadPrepared(name: string, options: ScenarioOptions, context: Context) {
+  return prepared(await loadScenario(name, options, context), options);
 }

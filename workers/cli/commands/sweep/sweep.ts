@@ -27,10 +27,10 @@ import type { WrittenWarning } from '../../../io/scenarios/written-warning.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { InputError, shown } from '../../../io/text/input-error.ts';
-import { findScenario, inputsOf } from '../../system/input.ts';
+import { inputsOf } from '../../system/input.ts';
 import { checkOutputs, emptyFileText, writeFile } from '../../system/output.ts';
 import { CommandError, jsonText, unknownNameError, type Terminal } from '../../system/terminal.ts';
-import { settingsOf } from '../shared/prepare.ts';
+import { loadScenario, settingsOf } from '../shared/prepare.ts';
 import {
   checkScenarioOrMerge,
   describeShard,
@@ -102,8 +102,8 @@ function withMetrics(run: SweepRun, names: readonly string[]): SweepRun {
 }
 
 /** The scenario, and the options that a sweep and a search for a limit have in common. */
-async function readOptions(name: string, options: SweepOptions, { catalog, terminal }: Context) {
-  const loaded = await findScenario(name, catalog, { terminal });
+async function readOptions(name: string, options: SweepOptions, context: Context) {
+  const loaded = await loadScenario(name, options, context);
   const ofOptions: Warning[] = [];
   const set = settingsOf(loaded, options.set ?? [], ofOptions);
   const seeds = seedsOf(options.seeds ?? DEFAULT_SEEDS);

@@ -67,6 +67,7 @@ export const plainKeys = {
         optional: true,
       },
       guessesRoles: { type: 'boolean', optional: true },
+      drawn: { type: 'boolean', optional: true },
       selectors: { type: 'text', list: true, optional: true },
       proxies: { type: 'text', list: true, optional: true },
       assumedWork: { type: 'text', optional: true },
@@ -221,6 +222,7 @@ export function importWarnings({ imported }: JsonObject) {
     ...warningIf(names.length > 0, 'warning.left-out', { from, names, count: names.length }),
     ...limits.map((limit) => ({ key: 'warning.import-limit', args: { from, ...limit } }) as const),
     ...warningIf(imported['guessesRoles'] === true, 'warning.guessed-roles'),
+    ...warningIf(imported['drawn'] === true, 'warning.guessed-drawing'),
     ...listed('proxies').map((name) => ({ key: 'warning.guessed-routes', args: { name } }) as const),
     ...listed('selectors').map((name) => ({ key: 'warning.selector', args: { name } }) as const),
   ];

@@ -40,7 +40,7 @@ const plain = {
     'Line {line}, column {column}: this Graphviz file cannot be read from here on. If Graphviz accepts it, gv2gml FILE writes it as GML.',
   'dot.unread': 'This Graphviz file is too large or nested too deeply; gv2gml FILE writes it as GML.',
   'mermaid.syntax': 'Line {line} of this Mermaid flowchart: found {found}; a node or a link is expected.',
-  'mermaid.type': 'This Mermaid diagram is of the type {type}; only flowcharts are read as networks.',
+  'mermaid.type': 'This Mermaid diagram is of the type {type}; only flowcharts are read.',
   'mermaid.several': 'The file has {count} Mermaid diagrams; save the one to open as a file of its own.',
   'edge-list.header':
     'Line {line}: the columns are {found}; a table is read as a square matrix, or as a list of edges with the columns source and target.',
@@ -75,6 +75,12 @@ const plain = {
   'file.runs': 'This file holds all runs of a gallery; open it on the page, and save there the run that you need.',
   'file.no-graph': 'This is a {kind}, but a graph is expected.',
   'file.no-scenario': 'This is a {kind}, but a scenario is expected.',
+  'drawing.large': 'The drawing has more than {maximum} shapes or arrows; copy the part that you need.',
+  'drawing.no-system': 'No arrow of this drawing joins two boxes that could be parts of a system.',
+  'drawing.many-parts':
+    'The drawing shows {count} parts, and a system has at most {maximum}; copy the part that you need.',
+  'file.drawing-for-scenario':
+    'This is a drawing. Add --simulate to run it as a system; netsplit routes FILE takes it for a network of routers.',
   'file.graph-for-scenario':
     'This is a graph, but a scenario is expected. netsplit routes FILE runs a routing protocol on a graph.',
   'file.no-recording': 'This is a {kind}, but a recording is expected.',

@@ -38,7 +38,7 @@ const plain: Plain = {
     '第 {line} 行第 {column} 列：这个 Graphviz 文件从这里起无法读取。如果 Graphviz 能读它，可用 gv2gml FILE 转成 GML。',
   'dot.unread': '这个 Graphviz 文件太大或嵌套太深，可用 gv2gml FILE 转成 GML。',
   'mermaid.syntax': 'Mermaid 流程图第 {line} 行：这里是 {found}，应为节点或连线。',
-  'mermaid.type': '这个 Mermaid 图的类型是 {type}；只有流程图才能读作网络。',
+  'mermaid.type': '这个 Mermaid 图的类型是 {type}；目前只能读取流程图。',
   'mermaid.several': '文件里有 {count} 个 Mermaid 图；请把要打开的那个单独存成文件。',
   'edge-list.header': '第 {line} 行：各列是 {found}；表格应当是方阵，或者带 source 和 target 两列的边列表。',
   'file.gzip-damaged': '这个 gzip 文件不完整或已损坏。',
@@ -65,6 +65,11 @@ const plain: Plain = {
   'file.runs': '这个文件包含从场景总览导出的全部运行；请在页面里打开它，再单独保存需要的那一次。',
   'file.no-graph': '这个文件的类型是 {kind}，这里需要的是图文件。',
   'file.no-scenario': '这个文件的类型是 {kind}，这里需要的是场景。',
+  'drawing.large': '图里的图形或箭头超过了 {maximum} 个；请只复制需要的那一部分。',
+  'drawing.no-system': '图里找不到由箭头相连、可以当作系统组件的方框。',
+  'drawing.many-parts': '图里有 {count} 个组件，而一个系统最多 {maximum} 个；请只复制需要的那一部分。',
+  'file.drawing-for-scenario':
+    '这是一张图。加上 --simulate 可以把它当作系统运行；netsplit routes FILE 则把它当作路由器网络。',
   'file.graph-for-scenario': '这是图文件，这里需要的是场景。要在图上运行路由协议，请用 netsplit routes FILE。',
   'file.no-recording': '这个文件的类型是 {kind}，这里需要的是录像。',
   'file.unknown-document':

@@ -127,6 +127,8 @@ export const texts = {
   'warning.late-events': 'The scenario ends at {until} ("until"), before {count} of its interventions.',
   'warning.guessed-workers':
     'Guessed: each server has enough workers for the recorded load. The load at which it saturates is not known.',
+  'warning.guessed-drawing':
+    'What each box is was guessed from its name and shape, and each arrow is taken for a call that every request makes. Correct them at the cards on the page, or under “is” and “calls”.',
   'warning.guessed-roles':
     'What each container is, whom it calls, and whether it publishes or consumes was guessed from images, commands, names, ports, addresses and dependencies. Calls may be missing or too many: correct them on the page, or under “calls”. To correct a role, give the container the label “netsplit.role”: service, balancer, cache, database, kafka, rabbitmq, mqtt or none.',
   'warning.selector':

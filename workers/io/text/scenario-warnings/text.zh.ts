@@ -109,6 +109,8 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.suggestion': '建议的操作与场景不符，因此不显示按钮。{why}',
   'warning.late-events': '场景在 {until} 结束（"until"），有 {count} 项干预排在这之后。',
   'warning.guessed-workers': '推测：每台服务器的工作线程都足以应付记录中的负载；它在多大负载下饱和无从得知。',
+  'warning.guessed-drawing':
+    '各方框的角色是根据名称和形状推测的，每个箭头都按“每个请求调用一次”处理。如有不对，请在页面的卡片上更正，或修改 is 和 calls。',
   'warning.guessed-roles':
     '各容器的角色、它调用谁、是发布还是消费消息，都是根据镜像、启动命令、名称、端口、地址和依赖推测的。调用可能有遗漏，也可能多余：请在页面上或在 calls 下更正。要更正角色，请给容器加上标签 netsplit.role，取值为 service、balancer、cache、database、kafka、rabbitmq、mqtt 或 none。',
   'warning.selector':
