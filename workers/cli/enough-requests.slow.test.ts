@@ -56,7 +56,7 @@ test.each([
 ])('%s %s %s … finds the miss too', async (command, ...flags) => {
   const file = shop('errors: 3%', 'accept: [api, pay]\nexpect: [api/buy.reliability >= 99%]');
   const { status, out, error } = await say([command, file, ...flags]);
-  expect(out + error).toMatch(/in \d+ requests of \d+ seeds/);
+  expect(out + error).toMatch(/from \d+ requests of \d+ seeds/);
   expect(status).toBe(1);
 });
 

@@ -7,7 +7,7 @@ import { formatAmount } from '../charts/amounts.ts';
 import { NumberTable } from '../charts/NumberTable.tsx';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { inMilliseconds } from './figures.ts';
-import { hasOutage, wordFor } from './state.ts';
+import { hasOutage } from './state.ts';
 import type { RunHeadline } from './useHeadlines.ts';
 import { formatReliability } from '../../../workers/core/util/share.ts';
 
@@ -29,7 +29,7 @@ export function Groups({ run, unit }: Props): ReactNode {
   const { report, session } = run;
   if (!report || report.groups.length < 2) return <Deadline run={run} unit={unit} />;
   const offered = report.groups.reduce((sum, group) => sum + group.offered, 0);
-  const countNames = COUNTS.map((count) => text(`headline.count.${wordFor(count, report.headline)}`));
+  const countNames = COUNTS.map((count) => text(`headline.count.${count}`));
   const columns = [
     text('headline.group'),
     text('headline.outage'),

@@ -6,7 +6,6 @@ import { formatCount, formatDuration } from '../../base/i18n/format.ts';
 import { currentLanguage, useText } from '../../base/i18n/text.ts';
 import { formatTick } from '../charts/amounts.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
-import { wordFor } from './state.ts';
 import type { RunHeadline } from './useHeadlines.ts';
 
 /** The stacking order of a bar, from bottom to top. */
@@ -37,7 +36,7 @@ export function WorkChart({ run, subject: { unit, window }, end }: Props): React
       <p className="fates">
         {FATES.map((fate) => (
           <span key={fate} data-fate={fate}>
-            {text(`headline.fate.${wordFor(fate, now)}`, { count: formatCount(now[fate]) })}
+            {text(`headline.fate.${fate}`, { count: formatCount(now[fate]) })}
             {fate === 'done' && now.late > 0 ? text('headline.done-late', { count: formatCount(now.late) }) : null}{' '}
           </span>
         ))}

@@ -1,6 +1,6 @@
 /** The figures of the strip: delay, throughput and reliability of the trailing window, and the protocol's own metrics. */
 import { nameUnit } from '../../../workers/analysis/runs/effect/words.ts';
-import { overdueWord, type HeadlineReading, type HeadlineSubject } from '../../../workers/core/model/headline.ts';
+import { type HeadlineReading, type HeadlineSubject } from '../../../workers/core/model/headline.ts';
 import { MILLISECOND, SECOND } from '../../../workers/core/model/time.ts';
 import { countJudged } from '../../../workers/core/model/work/measure.ts';
 import { formatCount, formatDuration, formatNumber } from '../../base/i18n/format.ts';
@@ -113,7 +113,7 @@ function reliability({ unit }: HeadlineSubject, period: string, text: Translate)
         percent: formatReliability(reading.reliability),
         done: formatCount(reading.done),
         failed: formatCount(reading.failed),
-        overdue: text(`headline.fate.${overdueWord(reading)}`, { count: formatCount(reading.overdue) }),
+        overdue: text('headline.fate.overdue', { count: formatCount(reading.overdue) }),
       });
       return unit === 'entries' ? text('headline.entries.left-out', { formula }) : formula;
     },

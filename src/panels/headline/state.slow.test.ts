@@ -137,7 +137,7 @@ test('messages that move to another group are not offered anew', () => {
   expect(after.recent.offered).toBe(after.offered - before.offered);
 });
 
-test('a run is not healthy while earlier work is delayed', () => {
+test('a run is not healthy while earlier work is overdue', () => {
   const usual = builtinScenarios.find(({ id }) => id === 'broker-work-queue')!;
   const interventions = [...usual.interventions, happens('own', 2005e6, { kind: 'pause', node: 'w2' })];
   const inTime = interventions.toSorted((a, b) => a.at.time - b.at.time);

@@ -1,10 +1,5 @@
 /** A run's state in words: the counts of the strip's window, and nothing else. */
-import {
-  overdueWord,
-  periodsOfGroup,
-  type HeadlineReading,
-  type WorkReport,
-} from '../../../workers/core/model/headline.ts';
+import { periodsOfGroup, type HeadlineReading, type WorkReport } from '../../../workers/core/model/headline.ts';
 import { countJudged } from '../../../workers/core/model/work/measure.ts';
 import { covers, isWell, type WorkState } from '../../../workers/core/model/work/state.ts';
 import { formatCount } from '../../base/i18n/format.ts';
@@ -18,11 +13,6 @@ export const stateIcons: { readonly [state in WorkState]: IconName } = {
   stalled: 'stop',
   idle: 'clock',
 };
-
-/** The last part of a count's text key: the fate itself, except that `overdue` may become `delayed`. */
-export function wordFor<Fate extends string>(fate: Fate, now: HeadlineReading) {
-  return fate === 'overdue' ? overdueWord(now) : fate;
-}
 
 export function hasOutage(report: WorkReport, group: string): boolean {
   return periodsOfGroup(report, group).some((period) => covers(period, report.headline.time));

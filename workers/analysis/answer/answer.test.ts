@@ -5,6 +5,7 @@ import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
 import { finish } from '../../dev/testing/small.ts';
 import { expandShort } from '../../io/scenarios/short/expand.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import { happens } from '../../protocols/shared/scenarios/builder.ts';
 import { BEGINNING, kernelOf } from '../runs/run.ts';
 import { answerChange, type Answered } from './answer.ts';
 import { answerSuggestion } from './suggestion.ts';
@@ -53,6 +54,43 @@ describe('any action has an answer', () => {
     expect(keysOf(answered).at(-1)).toBe('work.unaffected');
     expect(columnOf(answered, 'with')['doneInTime']).toBeGreaterThan(100);
     expect(columnOf(answered, 'with')).toEqual(columnOf(answered, 'without'));
+  });
+
+  test.each([
+    ['print', ['print', 'mail', 'stock']],
+    ['orders', ['mail, print, stock']],
+  ])('the crash of %s names every harmed group, and adds up three that fare alike', (node, groups) => {
+    const scenario = builtinScenarios.find(({ id }) => id === 'message-slow-subscriber')!;
+    const suggestion = { at: 5e8, do: [{ kind: 'crash', node }] } as const;
+    const alone = { ...scenario, suggestion, opening: { time: 0, speed: 1 } };
+    const { sentences } = finish(answerSuggestion({ scenario: alone, registry }));
+    expect(
+      sentences.flatMap(({ words }) => /deliveries to (.+?) are/.exec(words?.['counts']?.en ?? '')?.[1] ?? []),
+    ).toEqual(groups);
+  });
+
+  test('a counter that falls because nothing is handled does not stand before the counts', () => {
+    const scenario = {
+      ...builtinScenarios.find(({ id }) => id === 'broker-partitions')!,
+      interventions: [happens('first', 1e9, { kind: 'crash', node: 'c1' })],
+      suggestion: { at: 2e9, do: [{ kind: 'crash', node: 'c2' }] } as const,
+    };
+    const answered = finish(answerSuggestion({ scenario, registry }));
+    expect(columnOf(answered, 'without')['messagesHandledAgain']).toBeGreaterThan(0);
+    expect(answered.sentences.filter(({ counter }) => counter)).toEqual([]);
+  });
+
+  test('a lost zone with many conditions is told by its counts, and leaves them to its parts', () => {
+    const text = `parts:
+  users: { is: clients, rate: 20/s, calls: api, timeout: 1s }
+  api: { is: service, count: 2, region: [a, b], calls: auth }
+  auth: { is: service, count: 2, region: [a, b], calls: stock }
+  stock: { is: service, count: 2, region: [a, b], calls: db }
+  db: { is: database, count: 2, region: [a, b], failover: 1s }
+until: 4s
+`;
+    const { sentences } = answerFile(text, '{ at: 1s, do: { crash: a } }');
+    expect(new Set(sentences.map(({ about }) => about))).toEqual(new Set(['work']));
   });
 
   test('a dead database is a condition, and fails the requests that the run without it serves', () => {

@@ -1,6 +1,7 @@
 /** Decides whether a scenario's written answer applies to a pair of runs. */
 import type { Setup } from '../../core/kernel/world.ts';
 import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
+import { wholeTopology } from '../../core/model/members.ts';
 import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { kernelBefore } from '../../core/tape/replay.ts';
@@ -8,6 +9,7 @@ import { firstDifference, type Pausable, type Tape } from '../../core/tape/tape.
 import { isSameJson } from '../../core/util/canonical.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { unlessInvalid } from '../../io/text/input-error.ts';
+import { splitByPart } from '../runs/alone.ts';
 import { underway } from '../runs/facts.ts';
 import { BEGINNING, runTo } from '../runs/run.ts';
 import { addressAfter, countsFromAction, suggestionIn } from './suggestion.ts';
@@ -31,6 +33,15 @@ export const listShared = (run: Setup, other: Setup, isSame = hasSameEffect): Ad
 export function findParting(a: Setup, b: Setup): Address | undefined {
   if (!isSameRun(a.scenario, b.scenario)) return undefined;
   return firstDifference(a.interventions, b.interventions, hasSameEffect)?.address;
+}
+
+/** Each part's share of the action that the changed run adds; none unless it only adds one that hits several parts. */
+export function listPartsHit(unchanged: Setup, changed: Setup): ReturnType<typeof splitByPart> {
+  const { scenario, interventions } = changed;
+  const shared = listShared(changed, unchanged);
+  if (!findParting(unchanged, changed) || shared.length < unchanged.interventions.length) return [];
+  const action = interventions.filter((each) => !shared.includes(each));
+  return splitByPart(action, { ...scenario, topology: wholeTopology(scenario, interventions), interventions });
 }
 
 /** Null where the settings do not fit the scenario. */

@@ -20,6 +20,7 @@ import { findUnmetNeed } from '../runs/changed-settings.ts';
 import { findEffect, isNotable } from '../runs/effect/effect.ts';
 import { formatDelay, nameUnit } from '../runs/effect/words.ts';
 import { listFailedChecks } from '../runs/recorder.ts';
+import { listPartsHit } from './branches.ts';
 import { stateAbout, tellFixedServer, tellLostLeaders, tellResults, tellSender } from './result.ts';
 import type { RunWatch } from './run-watch.ts';
 import { listRows } from './table.ts';
@@ -50,17 +51,19 @@ export function listNewConditions(changed: readonly ConditionPeriod[], usual: re
   return [...shown.filter(isFirstOfKind), ...shown.filter((each) => !isFirstOfKind(each))];
 }
 
-function describeConditions({ without, with: changed, until }: TwoRuns): AnswerSentence[] {
+/** @param hitsSeveral the action hits several parts, whose table has the conditions if they are too many */
+function describeConditions({ without, with: changed, until }: TwoRuns, hitsSeveral: boolean): AnswerSentence[] {
   const read = ({ kernel: { folds, world } }: RunWatch) => folds.conditions(world, until);
   const all = read(changed);
   const added = listNewConditions(all, read(without));
+  if (hitsSeveral && added.length > CONDITIONS_SHOWN) return [];
   const sentences = added.slice(0, CONDITIONS_SHOWN).map((period): AnswerSentence => {
     const condition = { en: describeCondition(period, 'en'), zh: describeCondition(period, 'zh') };
     if (period.to === null) return { key: 'answer.condition', args: {}, words: { condition } };
     const same = all.filter((each) => identifyCondition(each) === identifyCondition(period));
     const time = formatDelay(same.reduce((sum, { from, to }) => sum + to! - from, 0));
     const key = same.length > 1 ? 'answer.condition.repeated' : 'answer.condition.over';
-    return { key, args: { time, times: same.length }, words: { condition } };
+    return { key, args: { time }, words: { condition } };
   });
   const count = added.length - sentences.length;
   return count > 0 ? [...sentences, { key: 'answer.condition.more', args: { count } }] : sentences;
@@ -117,22 +120,28 @@ export function describeDifferences(runs: TwoRuns): Pick<RunDifference, 'sentenc
   const effect = findEffect(without, changed);
   const { findings } = effect;
   const counts = describeWork(findings);
+  const figures = listRows(runs, findings);
   const work = counts.length > 0 ? stateAbout('work', counts) : stateAbout('result', describeEnd(runs));
   const isChanged = work.length > 0;
   const isIdle = findings.length > 0 && findings.every((each) => each.with.offered + each.without.offered === 0);
   // Nodes that seek agreement have a result without any work. Other results would seem to have been tried.
   const { agreement } = runs.with.report(runs.until).headline;
+  const hitsSeveral = listPartsHit(runs.without.kernel.setup, runs.with.kernel.setup).length > 0;
+  const results = tellResults(runs, !agreement && (counts.length > 0 || isIdle));
+  // Before the counts, one part's result or one row of the table would be taken for the whole outcome.
+  const isResult = ({ counter }: Statement): boolean =>
+    counts.length === 0 || !(hitsSeveral || figures.some(({ name }) => name === counter));
   const sentences = [
     describeChecks(effect, runs),
-    tellResults(runs, !agreement && (counts.length > 0 || isIdle)),
+    results.filter(isResult),
     stateAbout('result', [tellLostLeaders(runs), isChanged ? tellFixedServer(runs) : null, tellSender(runs)]),
-    stateAbout('condition', describeConditions(runs)),
+    stateAbout('condition', describeConditions(runs, hitsSeveral)),
     isChanged || (isIdle && agreement) ? work : stateAbout('work', describeSameWork(findings)),
     stateAbout('work', describeOutage(runs)),
   ].flat();
   return {
     sentences: sentences.length > 0 ? sentences : [{ key: 'answer.nothing', args: {}, about: 'unchanged' }],
-    figures: listRows(runs, findings),
+    figures,
     worse: findWorse(findings),
   };
 }

@@ -2,17 +2,15 @@
 import type { PartAlone } from '../../core/contract/answer.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import { inOrder, type AddressedIntervention } from '../../core/model/intervention.ts';
-import { wholeTopology } from '../../core/model/members.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { replayUntil } from '../../core/tape/replay.ts';
 import type { Pausable } from '../../core/tape/tape.ts';
 import { grouped } from '../../core/util/list.ts';
-import { splitByPart } from '../runs/alone.ts';
 import { countHarmedUnits, findEffect } from '../runs/effect/effect.ts';
 import { nameUnit } from '../runs/effect/words.ts';
 import { WorkRecorder } from '../runs/recorder.ts';
 import { forkKernel, kernelOf, runTo } from '../runs/run.ts';
-import { findParting, listShared } from './branches.ts';
+import { findParting, listPartsHit } from './branches.ts';
 import { listNewConditions } from './differences.ts';
 
 /**
@@ -20,13 +18,9 @@ import { listNewConditions } from './differences.ts';
  * @returns the worst part first; nothing unless the changed run only adds an action that hits several parts
  */
 export function* runPartsAlone(unchanged: Setup, changed: Setup, until: Nanoseconds): Pausable<PartAlone[]> {
-  const { scenario, interventions } = changed;
   const from = findParting(unchanged, changed);
-  const shared = listShared(changed, unchanged);
-  if (!from || shared.length < unchanged.interventions.length) return [];
-  const action = interventions.filter((each) => !shared.includes(each));
-  const shares = splitByPart(action, { ...scenario, topology: wholeTopology(scenario, interventions), interventions });
-  if (shares.length === 0) return [];
+  const shares = listPartsHit(unchanged, changed);
+  if (!from || shares.length === 0) return [];
 
   // Only the work and the conditions are read, so the kernels need no other metric.
   const start = kernelOf(unchanged, unchanged.interventions, { isUnwatched: true, skipsSelfTests: true, metrics: [] });

@@ -28,7 +28,7 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
 
 const hasValue = (row: ComparedFigure): boolean => Boolean(row.without || row.with);
 
-function meanDelay(groups: readonly GroupCounts[]): number | null {
+export function meanDelay(groups: readonly GroupCounts[]): number | null {
   const done = sum(groups.map(({ onTime, late }) => onTime + late));
   const total = sum(groups.map(({ onTime, late, delayMeanMs }) => (onTime + late) * (delayMeanMs ?? 0)));
   return done === 0 ? null : total / done;

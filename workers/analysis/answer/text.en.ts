@@ -112,7 +112,7 @@ export const texts = {
   'answer.route.other': 'The route from <n>{from}</n> to <n>{to}</n> ends up as <n>{path}</n>.',
   'answer.condition': '{condition}.',
   'answer.condition.over': '{condition}, for {time}.',
-  'answer.condition.repeated': '{condition}, {times} times, for {time} in all.',
+  'answer.condition.repeated': '{condition}, on and off, for {time} in all.',
   'answer.condition.more': 'The run has {count} more {count:condition|conditions}.',
   'answer.counts.new': '<b>{counts}</b>.',
   'answer.counts.other': '<b>{counts}</b>, instead of {before}.',

@@ -106,7 +106,7 @@ export const texts = {
   'answer.route.other': '从 <n>{from}</n> 到 <n>{to}</n> 的路由改走别的链路：<n>{path}</n>。',
   'answer.condition': '{condition}。',
   'answer.condition.over': '{condition}，持续 {time}。',
-  'answer.condition.repeated': '{condition}，出现 {times} 次，共 {time}。',
+  'answer.condition.repeated': '{condition}，断断续续共 {time}。',
   'answer.condition.more': '另有 {count} 个状况。',
   'answer.counts.new': '<b>{counts}</b>。',
   'answer.counts.other': '<b>{counts}</b>，原来是 {before} 个。',

@@ -1,13 +1,24 @@
 /** States the counts of the groups whose work differs between two runs. */
-import type { Finding } from '../../core/contract/effect.ts';
+import type { Finding, GroupCounts } from '../../core/contract/effect.ts';
 import { formatFigure, type AnswerSentence } from '../../core/model/presentation/answer.ts';
 import type { InEachLanguage } from '../../core/model/presentation/language.ts';
 import { countBad, type UnitOutcome } from '../../core/model/work/counts.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
 import { grouped } from '../../core/util/list.ts';
 import { isBeyondChance, isClear, isNotable } from '../runs/effect/effect.ts';
 import { nameOutcome, nameUnit, nameWork } from '../runs/effect/words.ts';
+import { meanDelay } from './table.ts';
 
 const BAD = ['failed', 'late', 'overdue'] as const;
+
+/** Of more groups than this that are alike, one sentence has the sum. */
+const GROUPS_APART = 2;
+
+/** Groups are alike if they are of one kind, and have the same bad outcomes. */
+function isAlike(a: Finding, b: Finding): boolean {
+  const sketch = ({ group, with: now }: Finding) => [{ ...group, name: '' }, BAD.filter((outcome) => now[outcome] > 0)];
+  return isSameJson(sketch(a), sketch(b));
+}
 
 const format = (count: number): string => formatFigure('', count);
 
@@ -72,28 +83,61 @@ function describeUnclear(finding: Finding) {
 /** Where all was well without the change, chance explains no harm. */
 const isNewHarm = (finding: Finding): boolean => countBad(finding.without) === 0 && countBad(finding.with) > 0;
 
+type Writer = (finding: Finding, work: InEachLanguage) => AnswerSentence;
+
 const describeClear = (finding: Finding) => [
   isNewHarm(finding) ? describeCounts : null,
   isClear(finding) ? describeFinding(finding) : null,
 ];
 
-/** The sentences about the groups that clearly differ, or else about those whose figures differ at all. */
+/** Beside a clear difference, a group that is left out would seem unharmed, and a count would seem all of its harm. */
+function describeHarmed({ without, with: now }: Finding) {
+  if (countBad(now) <= countBad(without)) return [];
+  return [describeCounts, isNotable(without.offered, now.offered) ? describeAmount : null];
+}
+
+/** One finding for the work of several groups. */
+function joinFindings(findings: readonly Finding[]): Finding {
+  const add = (counts: readonly GroupCounts[]): GroupCounts => {
+    const total = (name: UnitOutcome | 'offered' | 'judged') => counts.reduce((sum, each) => sum + each[name], 0);
+    const outcomes = {
+      onTime: total('onTime'),
+      late: total('late'),
+      failed: total('failed'),
+      overdue: total('overdue'),
+      pending: total('pending'),
+    };
+    return { ...outcomes, offered: total('offered'), judged: total('judged'), delayMeanMs: meanDelay(counts) };
+  };
+  const [first] = findings;
+  return {
+    ...first!,
+    group: { ...first!.group, name: findings.map(({ group }) => group.name).join(', ') },
+    without: add(findings.map((each) => each.without)),
+    with: add(findings.map((each) => each.with)),
+  };
+}
+
+/** The sentences about the groups that clearly differ and those that are harmed, or else about those that differ at all. */
 export function describeWork(findings: readonly Finding[]): AnswerSentence[] {
-  function describe(some: readonly Finding[], choose: (finding: Finding) => ReturnType<typeof describeUnclear>[]) {
-    return [...grouped(some, ({ group }) => `${group.unit} ${group.name}`).values()].flatMap((ofGroup) => {
-      const finding = ofGroup[0]!;
-      const work = nameWork(finding.group, findings);
-      return [...new Set(ofGroup.flatMap(choose))].flatMap((write) => write?.(finding, work) ?? []);
+  function describe(some: readonly Finding[], choose: (finding: Finding) => (Writer | null)[]) {
+    const told = [...grouped(some, ({ group }) => `${group.unit} ${group.name}`).values()].flatMap((ofGroup) =>
+      [...new Set(ofGroup.flatMap(choose))].flatMap((write) => (write ? { write, finding: ofGroup[0]! } : [])),
+    );
+    return told.flatMap(({ write, finding }) => {
+      const alike = told.flatMap((each) =>
+        each.write === write && isAlike(each.finding, finding) ? each.finding : [],
+      );
+      if (alike.length > GROUPS_APART && alike[0] !== finding) return [];
+      const whole = alike.length > GROUPS_APART ? joinFindings(alike) : finding;
+      return write(whole, nameWork(whole.group, findings));
     });
   }
   // An endpoint's work is that of its clients.
   const own = findings.filter(({ group }) => group.kind !== 'endpoint');
-  const attempts = [
-    describe(own, describeClear),
-    describe(findings, describeClear),
-    describe(own, (finding) => [describeUnclear(finding)]),
-  ];
-  return attempts.find((sentences) => sentences.length > 0) ?? [];
+  const clear = [own, findings].find((some) => some.flatMap(describeClear).some(Boolean));
+  if (!clear) return describe(own, (finding) => [describeUnclear(finding)]);
+  return describe(clear, (finding) => [...describeClear(finding), ...describeHarmed(finding)]);
 }
 
 /** The sentence for work that is the same in both runs; none for a run without groups. */

@@ -60,6 +60,14 @@ function* readEvents(kernel: Kernel, sentences: Sentences, from: Nanoseconds, to
 const isOwn = ({ source, event }: Worded, { own }: StepsStart): boolean =>
   source === 'action' && own.some(({ id }) => id === event.by);
 
+/** Tells the losses at what is stopped or cut already. They go on from an earlier fault, and are not what happens next. */
+function findOldLosses({ worldView }: Kernel): (event: Worded) => boolean {
+  const stopped = worldView.nodes.filter((node) => !worldView.isUp(node) || worldView.isPaused(node));
+  const cut = worldView.links.filter(({ id, ends }) => ends.every((end) => !worldView.isLinkUsable(id, end)));
+  return ({ source, args }) =>
+    source === 'lost' && (stopped.includes(String(args['node'])) || cut.some(({ id }) => id === args['link']));
+}
+
 function listFirsts(events: readonly Worded[], start: StepsStart, kernel: Kernel): Candidate[] {
   const weigh = weigher(kernel, start.own.length > 0);
   const firsts = new Map<string, Candidate>();
@@ -138,7 +146,9 @@ function* readRun(tape: Tape, start: StepsStart, { wording, to, isActed }: Steps
   const { setup } = tape;
   const kernel = yield* kernelBefore(tape, start.at.time, { folds: 'metrics' });
   const before = yield* runTo(kernel, start.at);
-  const events = yield* readEvents(kernel, wording.sentences ?? {}, start.at.time, to);
+  const isOldLoss = findOldLosses(kernel);
+  const read = yield* readEvents(kernel, wording.sentences ?? {}, start.at.time, to);
+  const events = start.own.length > 0 ? read.filter((each) => !isOldLoss(each)) : read;
   const conditions = yield* listConditions(tape, kernel.folds.conditions(kernel.world), before.event + 1, events);
   const candidates = [...listFirsts(events, start, kernel), ...conditions];
   function listSteps(most: number): KindedStep[] {

@@ -144,15 +144,15 @@ test('the last second of an overloaded run counts each request once, with a long
   expect(recent.delayP50Ms).toBeGreaterThan(2500);
 });
 
-test.each([
-  ['delayed', {}],
-  ['overdue', { overdueAfter: '1s' }],
-])('run calls the requests in a growing queue %s, given %j', async (word, stated) => {
-  const api = { is: 'service', workers: 1, work: '200ms' };
-  const system = { parts: { users: { is: 'clients', rate: '15/s', calls: 'api' }, api }, until: '4s', ...stated };
-  const { out } = await say(['run', temporaryFile('system.yaml', JSON.stringify(system))]);
-  expect(out).toMatch(new RegExp(`late, [1-9]\\d ${word}`));
-});
+test.each([{}, { overdueAfter: '1s' }])(
+  'run calls the requests in a growing queue overdue, given %j',
+  async (stated) => {
+    const api = { is: 'service', workers: 1, work: '200ms' };
+    const system = { parts: { users: { is: 'clients', rate: '15/s', calls: 'api' }, api }, until: '4s', ...stated };
+    const { out } = await say(['run', temporaryFile('system.yaml', JSON.stringify(system))]);
+    expect(out).toMatch(/late, [1-9]\d overdue/);
+  },
+);
 
 test('run does not call a run healthy in whose last second messages were lost', async () => {
   expect((await say(['run', 'broker-slow-joiner'])).out).toMatch(/^No outage\./);
@@ -167,7 +167,7 @@ test('a hang outlasts the deadline of slow work, and so misses the expectation',
   expect(spots[0].missed).toEqual(['onTime >= 99%']);
 });
 
-test('messages for several queues are delayed in the totals only if they are in those queues', async () => {
+test('messages for several queues are overdue in the totals only if they are in those queues', async () => {
   const crash = temporaryFile('crash.json', '[{ "at": "1340ms", "do": { "kind": "crash", "node": "broker" } }]');
   const { out } = await say(['run', 'broker-topic-exchange', '--with', crash, '--until', '3340ms', '--json']);
   const { headline, groups } = JSON.parse(out);

@@ -379,7 +379,6 @@ export function reportWork(
       lastDoneAt,
       lastOfferedAt: highest(counted.map(({ tally }) => tally.history.lastOfferedAt)) ?? 0,
       overdueAfter: longestDeadline(own.groups),
-      hasBacklog: readings.flatMap((each) => [...each.groups, ...each.details]).some((group) => group.hasBacklog),
       agreement: own.agreement,
       metrics,
     },

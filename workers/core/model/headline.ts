@@ -176,8 +176,6 @@ export type HeadlineReading = LiveSummary & {
    * before the first request or message.
    */
   readonly overdueAfter: Nanoseconds | null;
-  /** Whether any group's `overdue` has units that are within their deadline, but in a queue that grows. */
-  readonly hasBacklog: boolean;
   readonly agreement: Agreement | null;
   /** In a finite job: the running nodes that believe that they lead. */
   readonly leaders?: readonly NodeId[];
@@ -198,9 +196,6 @@ export type WorkReport = {
   /** The periods in which the run (`group` is null) and each group were unhealthy. */
   readonly periods: readonly (Period & { readonly group: string | null })[];
 };
-
-/** The word for the count `overdue`. Nothing is called overdue before its deadline. */
-export const overdueWord = ({ hasBacklog }: HeadlineReading) => (hasBacklog ? 'delayed' : 'overdue');
 
 export function periodsOfGroup({ periods }: Pick<WorkReport, 'periods'>, name: string | null): readonly Period[] {
   return periods.filter(({ group }) => group === name);

@@ -24,7 +24,9 @@ export function metricResult(...names: readonly MetricName[]): ResultTeller {
   return (changed, without) => {
     const sentences = names.flatMap((name): AnswerSentence[] => {
       const [now, before] = [changed, without].map(({ metric }) => formatFigure(name, metric(name) ?? 0));
-      return now === before ? [] : [{ key: `answer.metric.${name}`, args: { now: now!, before: before! } }];
+      return now === before
+        ? []
+        : [{ key: `answer.metric.${name}`, args: { now: now!, before: before! }, counter: name }];
     });
     return sentences[0] ?? null;
   };

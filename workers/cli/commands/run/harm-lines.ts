@@ -1,7 +1,7 @@
 /** What went wrong in a run. Each line states recorded events or a counter, and none names a cause. */
 import type { Kernel } from '../../../core/kernel/kernel.ts';
 import { describeCondition, type ConditionPeriod } from '../../../core/model/condition.ts';
-import { overdueWord, type RunOutage, type WorkReport } from '../../../core/model/headline.ts';
+import { type RunOutage, type WorkReport } from '../../../core/model/headline.ts';
 import type { Intervention } from '../../../core/model/intervention.ts';
 import type { Place, SystemLoad } from '../../../core/model/presentation/system.ts';
 import { onClock, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -46,7 +46,7 @@ export function outageLine(outage: RunOutage, kernel: Kernel, report: WorkReport
       : `from ${seconds(from)} to ${seconds(to)} (${seconds(onClock(to) - onClock(from))})`;
   const before = kernel.setup.interventions.find(({ id }) => id === cause?.id);
   const after = before ? `, after ${actionText(before.do, before.at.time, kernel)} at ${seconds(before.at.time)}` : '';
-  const unanswered = overdue > 0 ? `, ${overdue} ${overdueWord(report.headline)}` : '';
+  const unanswered = overdue > 0 ? `, ${overdue} overdue` : '';
   const harm = `${failed} failed, ${late} late${unanswered}`;
   const { agreement } = report.headline;
   const blocked = agreement && (agreement.on === 'lock' ? 'no running client held the lock' : 'no leader');

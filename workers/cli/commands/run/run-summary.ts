@@ -3,7 +3,6 @@ import type { summaryOf } from '../../../analysis/run-to-end.ts';
 import { explainViolation } from '../../../analysis/verdicts.ts';
 import {
   hasEndedWithoutOutcome,
-  overdueWord,
   type HeadlineSubject,
   type HeadlineUnit,
   type MeasuredWork,
@@ -134,7 +133,7 @@ const tableLines = (...args: Parameters<typeof table>): string[] =>
     .split('\n');
 
 function countsTable({ headline, groups }: WorkReport, unit: HeadlineUnit): string[] {
-  const counts = ['on time', 'late', 'failed', overdueWord(headline), 'pending'];
+  const counts = ['on time', 'late', 'failed', 'overdue', 'pending'];
   const rows = (groups.length > 1 ? groups : []).map((group) => countsRow(`  ${group.name}`, group));
   return tableLines(
     ['', ...counts, 'reliability', 'done', 'p50', 'p99', 'deadline'],
@@ -153,7 +152,7 @@ function partsTable(parts: readonly PartLoad[]): string[] {
     done,
     failed,
   ]);
-  return tableLines(['part', 'ready', 'busy', 'busiest', 'peak', 'waiting', 'done', 'failed'], rows);
+  return tableLines(['part', 'instances', 'busy', 'busiest', 'peak', 'waiting', 'done', 'failed'], rows);
 }
 
 /** The metrics of the highest protocol that has counted anything. */

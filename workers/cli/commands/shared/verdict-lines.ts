@@ -13,9 +13,9 @@ export function describeEvidence({ text, value, met, sample }: JudgedExpectation
   const figure = formatValue(value ?? '–');
   if (!sample) return figure;
   const { count, needed, seeds } = sample;
-  if (seeds > 1) return `${figure} in ${count} ${unit} of ${seeds} seeds`;
+  if (seeds > 1) return `${figure}, from ${count} ${unit} of ${seeds} seeds`;
   const isOfOneRun = met && count < needed && !allowsNone(text);
-  return `${figure} in ${count} ${unit}${isOfOneRun ? ` of this run alone; a verdict on the design takes ${needed}` : ''}`;
+  return `${figure}, from ${count} ${unit}${isOfOneRun ? ` of this run alone; a verdict on the design takes ${needed}` : ''}`;
 }
 
 /** @param groups the names of the run's groups, for an expectation that has no value */

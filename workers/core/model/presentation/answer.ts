@@ -74,6 +74,8 @@ export type AnswerSentence = {
   readonly words?: { readonly [slot: string]: InEachLanguage };
   /** It says by itself whether the run without the change ends in the same way. */
   readonly comparesRuns?: boolean;
+  /** The metric, if all that it says is its value in both runs. */
+  readonly counter?: string;
 };
 
 /** What a sentence is about. `unchanged`: a check or a result that is the same in both runs. */

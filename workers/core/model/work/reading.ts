@@ -37,7 +37,6 @@ export type GroupReading = {
   readonly name: string;
   readonly whole: Outcomes;
   readonly recent: Outcomes;
-  readonly hasBacklog: boolean;
   /** The group's state outside the `periods`. */
   readonly otherwise: WorkState;
   readonly periods: readonly Period[];
@@ -158,8 +157,7 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
   const periods = outages.flatMap((outage, at) =>
     periodsOf(outage, time).map((each) => ({ ...each, cause: runOutages[at]!.cause })),
   );
-  const hasBacklog = whole.waits.some((wait) => wait <= deadlineOf(history.terms));
-  return { name, whole, recent, hasBacklog, otherwise, periods, outages: runOutages, tally, open };
+  return { name, whole, recent, otherwise, periods, outages: runOutages, tally, open };
 }
 
 /** The recent work of groups that are measured together. In a stall there are no answers, so all waits are the delays. */
