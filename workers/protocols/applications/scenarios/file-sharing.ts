@@ -64,7 +64,7 @@ export const manyPeers = sharingScenario({
     expect: ['doneMs > before', 'fromOrigin > before', 'filesComplete = 4', 'before.filesComplete = 4'],
   },
   parameters: ['sharing', 'selection', 'uploadSlots', 'unchokeInterval', 'pieces'],
-  opening: { time: 250 * MILLISECOND, speed: 0.02, beside: { sharing: false } },
+  opening: { time: 270 * MILLISECOND, speed: 0.02, beside: { sharing: false } },
 });
 
 export const lastCopy = sharingScenario({

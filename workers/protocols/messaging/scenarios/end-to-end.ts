@@ -35,5 +35,5 @@ export const endToEnd = patternsScenario({
   parameters: ['manner', 'bytes', 'rate', 'handling', 'window', 'delivery'],
   quantities: ['latency', 'bandwidth'],
   horizon: 240 * MILLISECOND,
-  opening: { time: 2 * MILLISECOND, speed: 0.001 },
+  opening: { time: 49 * MILLISECOND, speed: 0.001 },
 });

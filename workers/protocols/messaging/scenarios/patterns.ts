@@ -119,5 +119,5 @@ export const whoWaits = threePatterns({
     timeout: 2 * SECOND,
   },
   horizon: 3 * SECOND,
-  opening: { time: 10 * MILLISECOND, speed: 0.05 },
+  opening: { time: 35 * MILLISECOND, speed: 0.05 },
 });

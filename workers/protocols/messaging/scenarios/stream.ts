@@ -47,5 +47,5 @@ export const stream = messageScenario({
     'cancelAfter',
   ]),
   horizon: 3 * SECOND,
-  opening: { time: 60 * MILLISECOND, speed: 0.05, beside: { window: 65_535 } },
+  opening: { time: 85 * MILLISECOND, speed: 0.05, beside: { window: 65_535 } },
 });

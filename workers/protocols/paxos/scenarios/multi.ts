@@ -212,7 +212,7 @@ export const chaos = paxosScenario({
   ],
   parameters: [...timingOf('multi-paxos'), ...clientParameters.filter(({ name }) => name !== 'reads')],
   horizon: 8 * SECOND,
-  opening: { time: 400 * MILLISECOND, speed: 0.05, select: 'C1' },
+  opening: { time: 450 * MILLISECOND, speed: 0.05, select: 'C1' },
 });
 
 /** Raft and Multi-Paxos side by side with the same clients and faults: in both, the leader crashes and restarts. */

@@ -47,5 +47,5 @@ export const partitions = kafkaScenario({
     'batch.size',
     'partition.assignment.strategy',
   ],
-  opening: { time: 300 * MILLISECOND, speed: 0.05 },
+  opening: { time: 450 * MILLISECOND, speed: 0.05 },
 });

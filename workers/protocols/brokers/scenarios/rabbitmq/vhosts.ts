@@ -52,7 +52,7 @@ const shared = rabbitScenario({
   },
   parameters: ['overflow', 'publishRate', 'prefetch'],
   horizon: 15 * SECOND,
-  opening: { time: 400 * MILLISECOND, speed: 0.1 },
+  opening: { time: 490 * MILLISECOND, speed: 0.1 },
 });
 
 export const vhosts = withOwnSettings(shared, [
