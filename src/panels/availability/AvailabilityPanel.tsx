@@ -84,11 +84,17 @@ export function AvailabilityPanel({ session }: Props): ReactNode {
             onChange={(id, times) => editing.change((_document, now) => withTimes(now, id, times))}
           />
         ) : null}
-        {report && sentences?.isMet !== true ? (
-          <Fix session={session} state={state} report={report} document={document} />
-        ) : null}
-        {sentences ? <p className="notes">{sentences.method}</p> : null}
+        {(sentences ? [...sentences.groups, sentences.method] : []).map((sentence) => (
+          <p key={sentence} className="notes">
+            {sentence}
+          </p>
+        ))}
       </div>
+      {report && sentences?.isMet !== true ? (
+        <footer>
+          <Fix session={session} state={state} report={report} document={document} />
+        </footer>
+      ) : null}
     </section>
   );
 }
@@ -100,7 +106,7 @@ function Figure({ sentences }: { readonly sentences: AvailabilitySentences }): R
         <strong data-met={sentences.isMet}>{sentences.share()}</strong> {sentences.interval()}
       </p>
       <p>{sentences.minutes}</p>
-      {[...sentences.doubts, ...sentences.groups].map((sentence) => (
+      {sentences.doubts.map((sentence) => (
         <p key={sentence} className="notes">
           {sentence}
         </p>

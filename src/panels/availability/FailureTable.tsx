@@ -81,7 +81,7 @@ function Name({ name, share, colSpan, children }: NameProps): ReactNode {
   return (
     <th scope="row" colSpan={colSpan}>
       {name}
-      {share > 0 ? <i style={{ width: `${100 * share}px` }} /> : null}
+      {share > 0.005 ? <i style={{ width: `${100 * share}px` }} /> : null}
       {children}
     </th>
   );

@@ -55,6 +55,7 @@ export async function findAvailability(session: Session, wantsFixes = false): Pr
   const { memory, of, task, report } = store.getState();
   if (task && of === scenario) return task.ended;
   task?.stop();
+  session.player.pause();
   const onEnd = (problem: Problem | null): void =>
     store.setState({ task: undefined, trying: undefined, problem: problem ?? undefined });
   const { stop, run } = createSearch('design.failed', onEnd);

@@ -2,7 +2,7 @@
 import type { Availability, AvailabilityFix, DesignChange } from '../../../core/contract/availability.ts';
 import { parseExpectation } from '../../../core/model/expectation.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { listGoals } from '../../../core/model/stated-failures.ts';
+import { itemsUnder, listGoals } from '../../../core/model/stated-failures.ts';
 import { findGoalGroup, judgeGoals, MINUTES_PER_MONTH } from './estimate.ts';
 import { inTurns, type AvailabilitySearch } from './search.ts';
 import { joinChanges } from './sentences.ts';
@@ -58,6 +58,12 @@ function harms(before: Availability, after: Availability): boolean {
   return isWorse || countEndless(after) > countEndless(before);
 }
 
+/** Planning a failure that is rarely reached takes a long run, which a look at another failure does not need. */
+function withOneFailure(scenario: Scenario, index: number): Scenario {
+  const { document } = scenario.source!;
+  return { ...scenario, source: { document: { ...document, failures: [itemsUnder(document, 'failures')[index]!] } } };
+}
+
 export class FixSearch {
   readonly #search: AvailabilitySearch;
   readonly #original: Scenario;
@@ -89,8 +95,10 @@ export class FixSearch {
   /** Tries changes against their row alone, the smallest first, and yields those that help. */
   async *#screen(step: Step, row: Row, aim: Aim): AsyncGenerator<Screened> {
     const { size } = this.#search.runner;
-    const options = { only: row, ...(row !== null && { healthyOf: step.scenario }) };
-    const minutesOf = async (scenario: Scenario) => aim.minutesOf(await this.#search.measure(scenario, options), row);
+    const only = row === null ? null : 0;
+    const options = { only, ...(row !== null && { healthyOf: step.scenario }) };
+    const minutesOf = async (scenario: Scenario) =>
+      aim.minutesOf(await this.#search.measure(withOneFailure(scenario, row ?? 0), options), only);
     const [before, changes] = await Promise.all([minutesOf(step.scenario), this.#listChanges(step, row)]);
     for (let at = 0; at < changes.length; at += size) {
       const screened: Screened[] = [];

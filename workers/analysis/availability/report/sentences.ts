@@ -10,7 +10,6 @@ import { parseExpectation } from '../../../core/model/expectation.ts';
 import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
 import { listGoals, listStatedFailures, type StatedFailure } from '../../../core/model/stated-failures.ts';
 import { objectIn, type Json, type JsonObject } from '../../../core/util/json.ts';
-import { formatReliability } from '../../../core/util/share.ts';
 import { nameUnit } from '../../runs/effect/words.ts';
 import { findGoalGroup, judgeGoals, MINUTES_PER_MONTH } from './estimate.ts';
 import { texts as en } from './text.en.ts';
@@ -21,9 +20,10 @@ type Language = keyof InEachLanguage;
 export const availabilityWords = (language: Language) => translator<keyof typeof en>({ en, zh }, language);
 
 /** With two digits of what is missing: `99.86%`, `99.9931%`. More than five nines say little, and 100% is never known. */
-export function formatAvailability(share: number): string {
-  const decimals = Math.min(4, Math.max(1, 1 - Math.floor(Math.log10(100 * (1 - share)))));
-  return formatReliability(Math.min(0.999_999, share), decimals);
+export function formatAvailability(share: number, round = Math.floor): string {
+  const steps = 10 ** Math.min(4, Math.max(1, 1 - Math.floor(Math.log10(100 * (1 - share)))));
+  // Rounded down, so that a goal that is missed never seems to be met.
+  return `${Math.min(99.9999, round(Number((100 * steps * share).toPrecision(12))) / steps)}%`;
 }
 
 /** `1,234`, `60`, `2.4`, `0`. */
@@ -111,7 +111,10 @@ export class AvailabilitySentences {
   }
 
   interval({ low, high }: GroupAvailability = this.#result.groups[0]!): string {
-    return this.#text('availability.between', { low: formatAvailability(low), high: formatAvailability(high) });
+    return this.#text('availability.between', {
+      low: formatAvailability(low),
+      high: formatAvailability(high, Math.ceil),
+    });
   }
 
   #slotsOf(figure: GroupAvailability) {
