@@ -24,7 +24,7 @@ parts:
     steps: [{ call: payments, timeout: 600ms }, { call: db, write: true, timeout: 200ms }, { publish: queue/booked }]
   redis: { is: cache, count: 2, region: [a, b], ttl: 20s }
   db: { is: database, region: a, work: 5ms }
-  payments: { is: service, workers: unlimited, work: { p50: 80ms, p99: 250ms } }
+  payments: { is: service, idempotent: true, workers: unlimited, work: { p50: 80ms, p99: 250ms } }
   queue: { is: rabbitmq, region: b, heartbeat: 5s }
   mailer: { is: service, region: b, consumes: queue/booked, work: 40ms }
 # These figures are examples. Take yours from your incidents and your providers' agreements.

@@ -50,11 +50,13 @@ export function listChanges(subject: Runnable, original: Scenario, failure: Fail
     const changed = brief.change(remedies);
     if (!changed) return [];
     const risks = listRisks(design, expansionOf(changed, registry)!.parts, remedies);
-    const after =
-      risks.some(({ key }) => key === 'note.twice') && brief.search(remedies, scenario.seed)?.try(spot, true);
-    const keys = after && after.writesRepeated ? listIdempotent(design, after) : [];
-    if (keys.length > 0 && !remedies.some(({ title }) => title.key === keys[0]!.title.key)) {
-      return describe(design, spot, [...remedies, ...keys]);
+    const repeatsOf = (some: readonly Remedy[]) => brief.search(some, scenario.seed)?.try(spot, true);
+    const after = risks.some(({ key }) => key === 'note.twice') ? repeatsOf(remedies) : undefined;
+    if (after?.writesRepeated && after.writesRepeated > (repeatsOf([])?.writesRepeated ?? 0)) {
+      const keys = listIdempotent(design, after);
+      const isMended =
+        keys.length > 0 && keys.every(isAllowed) && !remedies.some(({ title }) => title.key === keys[0]!.title.key);
+      return isMended ? describe(design, spot, [...remedies, ...keys]) : [];
     }
     const set = listSettings(remedies).map((setting) => setting.join('='));
     const words = { title: nameRemedies(remedies), note: describeNotes(remedies, risks) };

@@ -129,6 +129,20 @@ test('accepted risks follow a new name, and go with their part or arrow', () => 
   expect(acceptedIn(withValue(before, ['parts', 'web', 'calls'], 'api'))).toEqual(['api', 'web-api', 'us']);
 });
 
+test('failures follow a new name, and go with their part', () => {
+  const times = { every: '1d', for: '1h' };
+  const before = {
+    ...shop,
+    failures: [
+      { crash: 'api', ...times },
+      { cut: ['web', 'api-2'], ...times },
+    ],
+  };
+  const failuresIn = (after: JsonObject) => completeEdit(before, after, known)['failures'];
+  expect(failuresIn(renamed(before, 'api', 'shop', known))).toEqual([{ crash: 'shop', ...times }, before.failures[1]]);
+  expect(failuresIn(without(before, ['web'], known))).toEqual([before.failures[0]]);
+});
+
 test('copies call each other, and keep their other arrows, topics and regions', () => {
   expect(withCopies(shop, shop, nameCopies(shop, ['web', 'api']), known)).toMatchObject({
     parts: { ...shop.parts, web2: { calls: ['api2', 'api-2'], region: 'eu' }, api2: { publishes: 'log/api' } },

@@ -28,7 +28,8 @@ export function checkFailures(reader: Reader, written: Json | undefined, context
     }
     if ('at' in item) reader.unknownKey([...path, 'at'], ['every']);
     checkTimes(reader, item, path, kind);
-    const event = omitted(item, ['at', 'every', ...(isDeploy(kind) ? [] : ['for'])]);
+    if (isDeploy(kind) && 'for' in item) reader.unknownKey([...path, 'for'], []);
+    const event = omitted(item, ['at', 'every', 'for']);
     if (kind === ROLLING_UPDATE) readRollingUpdate(event, path, contextOf(), 1);
     else if (kind === ROLLING_RESTART) readRollingRestart(event, path, contextOf());
     else readActions(event, path, contextOf(), 0);

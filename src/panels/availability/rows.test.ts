@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { listRows, withTimes } from './rows.ts';
+
+const parts = { users: 'clients', api: { is: 'service' }, db: 'database' };
+const instances = [
+  { id: 'users', part: 'users', region: 'home' },
+  { id: 'api-1', part: 'api', region: 'a' },
+  { id: 'api-2', part: 'api', region: 'b' },
+  { id: 'db', part: 'db', region: 'a' },
+];
+const failures = [{ crash: 'db', every: '1y', for: '1h' }];
+const design = { document: { parts, failures }, instances };
+const idOf = (target: string): string => listRows(design).find((row) => row.target === target)!.id;
+
+test('the stated failures come first, and all else that can fail has an empty row', () => {
+  expect(listRows(design).map((row) => [row.fault, row.target, row.every, row.isOfEach])).toEqual([
+    ['crash', 'db', '1y', false],
+    ['crash', 'api', '', true],
+    ['crash', 'a', '', false],
+    ['crash', 'b', '', false],
+    ['partition', 'a', '', false],
+    ['partition', 'b', '', false],
+    ['rolling-update', 'api', '', false],
+  ]);
+});
+
+test('a row is added, changed and taken out, and keeps its id', () => {
+  const document = withTimes(design, idOf('api'), { every: '1d', for: '2s' });
+  expect(document['failures']).toEqual([...failures, { crash: 'api', every: '1d', for: '2s' }]);
+  expect(listRows({ document, instances })[1]).toMatchObject({ id: idOf('api'), index: 1 });
+  expect(withTimes(design, idOf('db'), { every: '2y' })['failures']).toEqual([{ ...failures[0], every: '2y' }]);
+  expect(withTimes(design, idOf('db'), null)).toEqual({ parts });
+});
