@@ -20,7 +20,7 @@ import { findUnmetNeed } from '../runs/changed-settings.ts';
 import { findEffect, isNotable } from '../runs/effect/effect.ts';
 import { formatDelay, nameUnit } from '../runs/effect/words.ts';
 import { listFailedChecks } from '../runs/recorder.ts';
-import { listPartsHit } from './branches.ts';
+import { listPartsHit } from './parting.ts';
 import { stateAbout, tellFixedServer, tellLostLeaders, tellResults, tellSender } from './result.ts';
 import type { RunWatch } from './run-watch.ts';
 import { listRows } from './table.ts';

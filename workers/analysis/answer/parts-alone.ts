@@ -10,7 +10,7 @@ import { countHarmedUnits, findEffect } from '../runs/effect/effect.ts';
 import { nameUnit } from '../runs/effect/words.ts';
 import { WorkRecorder } from '../runs/recorder.ts';
 import { forkKernel, kernelOf, runTo } from '../runs/run.ts';
-import { findParting, listPartsHit } from './branches.ts';
+import { findParting, listPartsHit } from './parting.ts';
 import { listNewConditions } from './differences.ts';
 
 /**

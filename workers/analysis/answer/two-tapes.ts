@@ -5,7 +5,8 @@ import { kernelBefore } from '../../core/tape/replay.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { BEGINNING } from '../runs/run.ts';
 import { answerChange, type Answered } from './answer.ts';
-import { dropsSuggested, findParting } from './branches.ts';
+import { dropsSuggested } from './branches.ts';
+import { findParting } from './parting.ts';
 
 /**
  * @param asked the scenario's suggestion and the moment of its action, if its question is about these two runs
