@@ -19,6 +19,8 @@ const inGalleryOrder = [
   'scale-out',
   'grpc-one-pod',
   'raft-regions',
+  'dual-write',
+  'saga',
 ];
 
 test('the built-in systems are what their short forms expand to, without a warning', async () => {

@@ -13,6 +13,11 @@ import type { TwoRuns } from './two-runs.ts';
 /** The metrics that count data that is lost, stale or written twice. */
 const DATA_METRICS = [
   'writesRepeated',
+  'writesUnpublished',
+  'writesInOutbox',
+  'messagesPublishedAgain',
+  'stepsUndone',
+  'stepsNotUndone',
   'staleReads',
   'messagesLost',
   'messagesSkipped',

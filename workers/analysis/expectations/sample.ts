@@ -12,7 +12,8 @@ const neededFor = (share: number): number => Math.ceil(Number((3 / (1 - share)).
 
 /** No number of requests proves "never", so it is tested like this share. */
 const NEARLY_ALL = 0.999;
-const HARM = /^(failed|late|staleReads|writesRepeated|dropped\w+|\w+(Lost|Dropped|Refused))$/;
+const HARM =
+  /^(failed|late|staleReads|writesRepeated|writesUnpublished|stepsNotUndone|dropped\w+|\w+(Lost|Dropped|Refused))$/;
 
 export const isShare = ({ figure }: Expectation): boolean => shareFields.some((field) => field === figure);
 const percentileOf = ({ figure }: Expectation): number => Number(/^delayP(\d+)Ms$/.exec(figure)?.[1]);

@@ -209,7 +209,13 @@ export function shortSchema(registry: Registry): JsonObject {
         anyOf: [reference('duration'), tableOf({ anyOf: [reference('duration'), tableOf({ type: 'number' })] })],
       },
       call: {
-        anyOf: [name, objectOf({ call: name, otherwise: reference('call'), ...propertiesOf(callOptions) }, ['call'])],
+        anyOf: [
+          name,
+          objectOf(
+            { call: name, otherwise: reference('call'), undo: reference('call'), ...propertiesOf(callOptions) },
+            ['call'],
+          ),
+        ],
       },
       steps: steps(),
       run: run(registry),

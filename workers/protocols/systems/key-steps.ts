@@ -24,6 +24,15 @@ const working = labelled(
   step('action.configure', 'The database works again.', '数据库恢复正常。'),
 );
 
+const orderStored = step('service.answer', { node: 'db', since: 2.8 }, 'db stores an order.', 'db 存下一个订单。');
+const charged = step('service.answer', { node: 'pay' }, 'pay charges a card.', 'pay 完成一笔扣款。');
+const outOfStock = step(
+  'service.refuse',
+  { node: 'stock' },
+  'stock refuses an order that is paid already.',
+  'stock 拒绝了一个已经付过款的订单。',
+);
+
 /** Steps that tell of one request. */
 function ofRequest(trace: string, ...drafts: StepDraft[]): NamedStep[] {
   const steps = drafts.map(completeStep);
@@ -42,6 +51,9 @@ export const keySteps: FamilySteps = {
     'service.return_connection': ['call to {part} fails', '调用 {part} 失败'],
     'service.breaker-opens': ['{failures} failed: breaker open for {time} ms', '失败 {failures} 次：熔断 {time} ms'],
     'service.breaker-refuses': ['breaker open: no call to {part}', '熔断中：不调用 {part}'],
+    'service.relay': ['{count} from the outbox', '从发件箱补发 {count} 条'],
+    'service.undo': ['undoes {step}', '撤销 {step}'],
+    'service.undo-failed': ['undo fails', '撤销失败'],
     'service.scale_out': ['load {load}: {from} → {to} instances', '负载 {load}：实例 {from} → {to}'],
   },
   sentences: {
@@ -104,6 +116,41 @@ export const keySteps: FamilySteps = {
         because(step('service.queue', { node: 'db' }), 'All its connections are busy.', '它的连接全都被占用了。'),
         'service.done',
       ),
+    },
+    'system-dual-write': {
+      answerAt: 'end',
+      stepsBefore: [
+        orderStored,
+        because(
+          step('action.crash'),
+          'The orders that it had stored and not yet published were only in its memory.',
+          '哪些订单已入库、还没发消息，只记在它的内存里。',
+        ),
+        step('action.restart'),
+        step(
+          'broker.publish',
+          'orders publishes a new order. Nothing reminds it of the earlier ones.',
+          'orders 发布了一个新订单。之前那几个，它已经无从知道。',
+        ),
+      ],
+      steps: [
+        because(orderStored, 'The same transaction stores its message.', '同一个事务把它的消息也存了进去。'),
+        step('action.crash'),
+        step('action.restart'),
+        step('service.relay'),
+        step('broker.handle', 'shipping handles an order from before the crash.', 'shipping 处理了崩溃前的一个订单。'),
+      ],
+    },
+    'system-saga': {
+      answerAt: 'last-step',
+      stepsBefore: [
+        charged,
+        outOfStock,
+        step('service.undo'),
+        step('service.answer', { node: 'refund' }, 'refund pays the money back.', 'refund 把钱退了回去。'),
+        step('service.fail'),
+      ],
+      steps: [outOfStock, step('service.undo'), step('service.undo-failed'), step('service.fail')],
     },
     'system-cache-stampede': {
       answerAt: 'end',

@@ -32,5 +32,8 @@ export const sliders: FamilySliders = {
     slider('api.pool', 'Pool of each instance', '每个实例的连接池', 1, 15, 1),
     slider('db.connections', 'db connections', 'db 连接数', 10, 100, 10),
   ],
+  'system-dual-write': [
+    slider('orders.steps.2.work', 'Time between write and publish', '写库到发消息的间隔', 50 * MILLISECOND, 2 * SECOND),
+  ],
   'system-grpc-one-pod': [requests(5, 80), slider('api.count', 'Pods', 'Pod 数', 1, 8, 1)],
 };

@@ -12,6 +12,8 @@ export const stageViews: FamilyViews = {
     'system-scale-out': { kind: 'chart', id: 'outcomes' },
     'system-grpc-one-pod': { kind: 'waterfall', id: 'slowest' },
     'system-connection-pool': { kind: 'waterfall', id: 'slowest' },
+    'system-dual-write': { kind: 'network' },
+    'system-saga': { kind: 'waterfall', id: 'failed' },
     'system-raft-regions': { kind: 'network' },
   },
 };

@@ -53,6 +53,12 @@ export const topics: readonly Topic[] = [
     scenarios: ['system-raft-regions', 'system-connection-pool'],
   },
   {
+    name: { en: 'Outbox and saga', zh: '发件箱与 Saga' },
+    aliases:
+      'dual write, transactional outbox, lost event, compensation, compensating transaction, 双写, 本地消息表, 补偿事务',
+    scenarios: ['system-dual-write', 'system-saga'],
+  },
+  {
     name: { en: 'Cloud computing', zh: '云计算' },
     aliases: 'cloud, cloud native, 云原生, 云服务',
     scenarios: ['system-late-autoscaler', 'system-checkout', 'system-scale-out', 'system-raft-regions'],
@@ -64,4 +70,5 @@ export const variants = [
   ['system-metastable', 'system-retry-amplification', 'system-cache-stampede'],
   ['system-late-autoscaler', 'system-scale-out', 'system-grpc-one-pod'],
   ['system-fan-out', 'system-connection-pool', 'system-raft-regions'],
+  ['system-dual-write', 'system-saga'],
 ];

@@ -12,6 +12,7 @@ import { WorkFields } from './StructuredFields.tsx';
 import { shownValue } from './values.ts';
 
 const STEP_KINDS = ['work', 'call', 'parallel', 'publish'] as const;
+const FURTHER_CALLS = ['otherwise', 'undo'] as const;
 
 type Owner = { readonly form: ShortForm; readonly part: string };
 type Props = Owner & {
@@ -166,19 +167,20 @@ function Call({ form, part, step, whose, change, name }: StepProps & { readonly 
     key,
     partsOf(document).get(part)?.[key] ?? settings[key]?.default ?? (key === 'share' ? 1 : false),
   ]);
-  const { otherwise } = step;
-  const fallback = (
+  const choices = FURTHER_CALLS.map((key) => [
+    key,
     <EndChoice
-      name={text('system.step.otherwise')}
+      key={key}
+      name={text(`system.step.${key}`)}
       whose={whose}
       ends={['', ...ends]}
-      value={otherwise && stepAsObject(otherwise)['call']}
-      change={(end) => change(withValue(step, ['otherwise'], end || undefined))}
-    />
-  );
-  const options = otherwise
-    ? [['otherwise', callOptions['optional']!], ...given, ...others]
-    : [...given, ...others, ['otherwise', callOptions['optional']!]];
+      value={step[key] && stepAsObject(step[key])['call']}
+      change={(end) => change(withValue(step, [key], end || undefined))}
+    />,
+  ]);
+  const further = (isGiven: boolean) =>
+    FURTHER_CALLS.filter((key) => Boolean(step[key]) === isGiven).map((key) => [key, callOptions['optional']!]);
+  const options = [...further(true), ...given, ...others, ...further(false)];
   return (
     <>
       <EndChoice
@@ -192,8 +194,8 @@ function Call({ form, part, step, whose, change, name }: StepProps & { readonly 
         settings={Object.fromEntries(options)}
         values={{ ...Object.fromEntries(inherited), ...step }}
         whose={whose}
-        shown={given.length + (otherwise ? 1 : 0)}
-        replaced={{ otherwise: fallback }}
+        shown={given.length + further(true).length}
+        replaced={Object.fromEntries(choices)}
         change={(key, value) => change(withValue(step, [key], value))}
       />
     </>

@@ -40,7 +40,7 @@ export function withWorkAsSteps(part: JsonObject, usualWork: Json): JsonObject {
 
 function changeSteps(steps: readonly Json[], key: 'call' | 'publish', change: ChangeEnd): readonly Json[] {
   return steps.flatMap((step): readonly Json[] => {
-    const { otherwise, ...own } = stepAsObject(step);
+    const { otherwise, undo, ...own } = stepAsObject(step);
     if ('parallel' in own) {
       const parallel = changeSteps(listed(own['parallel']), key, change);
       return parallel.length > 0 ? [{ ...own, parallel }] : [];
@@ -50,7 +50,9 @@ function changeSteps(steps: readonly Json[], key: 'call' | 'publish', change: Ch
     const end = change(before);
     const [instead] = changeSteps(listed(otherwise), key, change);
     if (end === undefined) return listed(instead);
-    return [isObject(step) ? { ...own, [key]: end, ...(instead && { otherwise: instead }) } : end];
+    const [back] = changeSteps(listed(undo), key, change);
+    const further = { ...(instead && { otherwise: instead }), ...(back && { undo: back }) };
+    return [isObject(step) ? { ...own, [key]: end, ...further } : end];
   });
 }
 

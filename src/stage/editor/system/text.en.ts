@@ -44,6 +44,7 @@ export const texts = {
   'system.step.parallel': 'In parallel',
   'system.step.publish': 'Publish',
   'system.step.otherwise': 'Otherwise',
+  'system.step.undo': 'Undo with',
   'system.mix': 'Mix of requests',
   'system.mix.of': 'Share of {name}',
   'system.mix.how': 'A share is from 0% to 100%.',

@@ -42,6 +42,7 @@ export const texts = {
   'system.step.call': '调用',
   'system.step.parallel': '并行调用',
   'system.step.publish': '发布消息',
+  'system.step.undo': '撤销时调用',
   'system.step.otherwise': '失败或未命中时',
   'system.mix': '请求比例',
   'system.mix.of': '{name} 的比例',

@@ -8,6 +8,8 @@ import { onClock, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { grouped } from '../../../core/util/list.ts';
 import { writeLoad } from '../../../protocols/systems/service/load/words.ts';
 import type { Writes } from '../../../protocols/systems/service/measuring/repeated-writes.ts';
+import { listNotUndone, type Sagas } from '../../../protocols/systems/service/measuring/sagas.ts';
+import { listUnpublishing, type DualWrites } from '../../../protocols/systems/service/measuring/unpublished-writes.ts';
 
 /** Rounds for display; `--json` has every digit. */
 export function rounded(value: number | string | null): string {
@@ -98,16 +100,29 @@ const dataMetrics = {
   deadLetters: 'dead letters',
   messagesHandledAgain: 'messages handled again',
   writesRepeated: 'writes made twice',
+  writesUnpublished: 'writes stored and never published',
+  writesInOutbox: 'writes left waiting in an outbox',
+  messagesPublishedAgain: 'messages published again',
+  stepsUndone: 'steps undone',
+  stepsNotUndone: 'steps not undone',
   staleReads: 'stale reads',
 };
 
+/** The parts that a metric has counted at, if it knows them. */
+function listCountedParts(name: string, { folds, world, worldView }: Kernel): readonly string[] | undefined {
+  if (name === 'writesRepeated') return (folds.metricFold(world, name) as Writes).parts;
+  if (name === 'writesUnpublished') return listUnpublishing(folds.metricFold(world, name) as DualWrites, worldView);
+  if (name === 'stepsNotUndone') return [...new Set(listNotUndone(folds.metricFold(world, name) as Sagas, worldView))];
+  return undefined;
+}
+
 /** Data that was lost, stale or written twice. A cluster's metric has the cluster's name before its own. */
-export function dataLines(metrics: { readonly [name: string]: number | null }, { folds, world }: Kernel): string[] {
+export function dataLines(metrics: { readonly [name: string]: number | null }, kernel: Kernel): string[] {
   const counts = Object.entries(dataMetrics).flatMap(([metric, words]) =>
     Object.entries(metrics).flatMap(([name, count]) => {
       if (!count || name.split('.').at(-1) !== metric) return [];
       const cluster = name.slice(0, -metric.length - 1);
-      const parts = name === 'writesRepeated' ? (folds.metricFold(world, name) as Writes).parts : [cluster];
+      const parts = listCountedParts(name, kernel) ?? [cluster];
       return `${count} ${words}${parts[0] ? ` at ${listSome(parts, 3)}` : ''}`;
     }),
   );

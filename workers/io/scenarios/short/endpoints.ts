@@ -13,6 +13,8 @@ const FALLBACKS_MAX = 8;
 const STEP_KINDS = ['work', 'call', 'parallel', 'publish'];
 /** These options hold for a call with all its fallbacks. */
 const OF_WHOLE_STEP = ['share', 'async', 'fanOut'];
+/** An undo is always made and awaited, its failure counts, and nothing undoes it. */
+const NOT_OF_UNDO = ['share', 'async', 'optional', 'undo'];
 const share = { type: 'number', minimum: 0, maximum: 1 } as const;
 
 /** Reads the name of a part, with its endpoint or topic. */
@@ -24,19 +26,31 @@ function limited<Item>(reader: Reader, items: readonly Item[], maximum: number, 
     : items;
 }
 
-/** A part's name, or `{ call: NAME }` with options. */
-function readCall(reader: Reader, value: Json, path: Path, readEnd: ReadEnd, depth = 0): PartCall | undefined {
+/** A part's name, or `{ call: NAME }` with options. @param barred the keys that make no sense in this place */
+function readCall(
+  reader: Reader,
+  value: Json,
+  path: Path,
+  readEnd: ReadEnd,
+  barred: readonly string[] = [],
+  depth = 0,
+): PartCall | undefined {
   if (depth > FALLBACKS_MAX) return reader.report(path, 'value.too-many', { count: depth, maximum: FALLBACKS_MAX });
-  const known = [
-    'call',
-    'otherwise',
-    ...Object.keys(callOptions).filter((key) => depth === 0 || !OF_WHOLE_STEP.includes(key)),
-  ];
-  const { call, otherwise: instead, ...given } = isObject(value) ? reader.fields(value, path, known) : { call: value };
+  const known = ['call', 'otherwise', 'undo', ...Object.keys(callOptions)].filter((key) => !barred.includes(key));
+  const {
+    call,
+    otherwise: instead,
+    undo: back,
+    ...given
+  } = isObject(value) ? reader.fields(value, path, known) : { call: value };
   const to = readEnd(call, isObject(value) ? [...path, 'call'] : path);
   const options = readValue(reader, { type: 'object', fields: callOptions }, given, path, null);
-  const otherwise = instead ? readCall(reader, instead, [...path, 'otherwise'], readEnd, depth + 1) : undefined;
-  return to === undefined || !isObject(options) ? undefined : { to, options, ...(otherwise && { otherwise }) };
+  const readFurther = (key: string, further: Json | undefined, more: readonly string[]) =>
+    further ? readCall(reader, further, [...path, key], readEnd, [...barred, ...more], depth + 1) : undefined;
+  const otherwise = readFurther('otherwise', instead, OF_WHOLE_STEP);
+  const undo = readFurther('undo', back, NOT_OF_UNDO);
+  if (to === undefined || !isObject(options)) return undefined;
+  return { to, options, ...(otherwise && { otherwise }), ...(undo && { undo }) };
 }
 
 function readStep(reader: Reader, value: Json, path: Path, readEnd: ReadEnd): PartStep | undefined {

@@ -40,9 +40,13 @@ const callValues = listSettings(
   ),
 );
 
-function listCallValues({ otherwise }: JsonObject): readonly PartValue[] {
-  if (!otherwise) return [...callValues, ...listSettings({ otherwise: { type: 'text', default: '' } })];
-  return [...callValues, ...inside('otherwise', ['otherwise'], listCallValues(objectIn(otherwise)))];
+function listCallValues(call: JsonObject): readonly PartValue[] {
+  const further = ['otherwise', 'undo'].flatMap((key) =>
+    call[key]
+      ? inside(key, [key], listCallValues(objectIn(call[key])))
+      : listSettings({ [key]: { type: 'text', default: '' } }),
+  );
+  return [...callValues, ...further];
 }
 
 /** Steps count from 1, and so do the calls of a parallel step. */

@@ -17,13 +17,13 @@ export type Publish = {
   readonly key: string;
   readonly trace: string;
   readonly parent: string;
-  /** Set by a service that waits for the result. */
-  readonly ref?: number;
+  /** Set by a service that waits for the result: a job's number, or the id of a row of its outbox. */
+  readonly ref?: number | string;
 };
 
 /** The client tells a waiting service the number of its message, and later whether the broker has taken it. */
 export type PublishNews =
-  | { readonly kind: 'numbered'; readonly ref: number; readonly number: number }
+  | { readonly kind: 'numbered'; readonly ref: number | string; readonly number: number }
   | { readonly kind: 'published'; readonly number: number; readonly ok: boolean };
 
 /** The `number`-th message of the producer `origin`. The client delivers it; the service returns it when handled. */

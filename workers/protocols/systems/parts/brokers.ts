@@ -212,7 +212,7 @@ export function brokerProcesses(parts: readonly Part[], broker: Part): readonly 
       config: {
         ...config,
         ...ofClient(part),
-        ...(part.settings['waitForPublish'] === true && { reportsPublishes: true }),
+        ...(['waitForPublish', 'outbox'].some((name) => part.settings[name] === true) && { reportsPublishes: true }),
       },
     })),
   ];

@@ -15,13 +15,13 @@ import {
   type PartStep,
 } from './part.ts';
 
-const withFallbacks = (call: PartCall): readonly PartCall[] => [
-  call,
-  ...(call.otherwise ? withFallbacks(call.otherwise) : []),
-];
+const withFallbacks = (call: PartCall | undefined): readonly PartCall[] =>
+  call ? [call, ...withFallbacks(call.otherwise)] : [];
+
+const withUndo = (call: PartCall): readonly PartCall[] => [call, ...withFallbacks(call.undo)];
 
 export const listCallsInSteps = (steps: readonly PartStep[]): readonly PartCall[] =>
-  steps.flatMap((step) => ('calls' in step ? step.calls.flatMap(withFallbacks) : []));
+  steps.flatMap((step) => ('calls' in step ? step.calls.flatMap(withFallbacks).flatMap(withUndo) : []));
 
 /** All calls of a part, whether its steps name them or its arrows. */
 export function listCalls(part: Part): readonly PartCall[] {
@@ -30,6 +30,15 @@ export function listCalls(part: Part): readonly PartCall[] {
     to,
     options: shareOf(part, at) < 1 ? { share: shareOf(part, at) } : {},
   }));
+}
+
+/** Whether a part publishes after a call to a database. */
+export function mayWriteAndPublish(parts: readonly Part[], part: Part): boolean {
+  const isToDatabase = ({ to }: PartCall) => parts.some(({ name, is }) => name === endOf(to).part && is === 'database');
+  if (!part.endpoints) return Boolean(part.publishes?.length) && listCalls(part).some(isToDatabase);
+  return part.endpoints.some(({ steps }) =>
+    steps.some((step, at) => 'publish' in step && listCallsInSteps(steps.slice(0, at)).some(isToDatabase)),
+  );
 }
 
 /** The parts that do the work of a call to this one: the part itself, or those behind a balancer. */
@@ -75,15 +84,18 @@ class Targets {
    * @param fills the calls that fill the caches which have missed before this call
    * @param inherited the options of the first call in a chain of fallbacks, which apply to the whole chain
    */
-  add({ to, options, otherwise }: PartCall, fills: readonly number[] = [], inherited: JsonObject = {}): number {
+  add({ to, options, otherwise, undo }: PartCall, fills: readonly number[] = [], inherited: JsonObject = {}): number {
     const { part: name, topic } = endOf(to);
     const part = this.#parts.find((other) => other.name === name)!;
     const route = routeTo(this.#parts, this.#caller, part);
-    const { optional, ...own } = { ...inherited, ...options };
+    // A saga waits for its undos, also in a part whose calls are asynchronous.
+    const undoing = undo && { undo: this.add({ ...undo, options: { ...undo.options, async: false } }) };
+    const { optional, ...own }: JsonObject = { ...inherited, ...options, ...undoing };
     const isAside = part.is === 'cache' && otherwise !== undefined && !part.calls?.length;
     const endpoint = isAside ? { endpoint: CACHE_GET } : this.#endpointAt(part, topic);
     const place = this.#push({ ...route, ...own, ...endpoint, ...(fills.length > 0 && { afterwards: fills }) });
     const ending: JsonObject = optional === undefined ? {} : { optional };
+    const passedOn = { ...ending, ...('undo' in own && { undo: own['undo'] }) };
     const fill = isAside
       ? [
           this.#push({
@@ -97,7 +109,7 @@ class Targets {
       : [];
     this.all[place] = {
       ...this.all[place],
-      ...(otherwise ? { otherwise: this.add(otherwise, [...fills, ...fill], ending) } : ending),
+      ...(otherwise ? { otherwise: this.add(otherwise, [...fills, ...fill], passedOn) } : ending),
     };
     return place;
   }

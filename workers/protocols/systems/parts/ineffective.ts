@@ -1,6 +1,6 @@
 /** Finds settings of a part that were given but have no effect. */
 import { defaultsOf } from '../../../core/model/setting.ts';
-import { listCalls } from './calls.ts';
+import { listCalls, mayWriteAndPublish } from './calls.ts';
 import { unweighted, withoutSlowStart } from '../../balancing/public.ts';
 import { partKinds } from './kinds.ts';
 import {
@@ -105,6 +105,7 @@ function commonRules(parts: readonly Part[], part: Part): readonly Rule[] {
     [['coldFactor'], 'warmUp', numberOf(part, 'warmUp') > 0],
     [['shape'], 'distribution: log-normal | pareto', hasShape],
     [['waitForPublish'], 'publishes', (part.publishes ?? []).length > 0],
+    [['outbox'], 'steps: [{ call: DATABASE }, { publish: BROKER }]', mayWriteAndPublish(parts, part)],
     [['messageBackOff'], 'messageRetries', numberOf(part, 'messageRetries') > 0],
     [['group', 'messageRetries', 'deadLetter'], 'consumes', (part.consumes ?? []).length > 0],
     [['replication', 'readFrom', 'failover', 'stepDown'], 'count: 2', isReplicated(part)],

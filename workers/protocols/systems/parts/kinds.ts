@@ -228,7 +228,14 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       ...lifecycle,
       /** The consumer group; empty: the part's name. */
       group: { type: 'text', default: '' },
-      ...pickSettings(service, ['waitForPublish', 'messageRetries', 'messageBackOff', 'deadLetter', 'idempotent']),
+      ...pickSettings(service, [
+        'waitForPublish',
+        'outbox',
+        'messageRetries',
+        'messageBackOff',
+        'deadLetter',
+        'idempotent',
+      ]),
     },
     hasSteps: true,
     arrows: { calls: called, publishes: brokerKinds, consumes: brokerKinds },

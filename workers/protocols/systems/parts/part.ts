@@ -8,7 +8,12 @@ import { numbered } from '../../shared/scenarios/topology.ts';
 import { partKinds, type Arrow, type KindName } from './kinds.ts';
 
 /** A call to `PART` or `PART/ENDPOINT`. `options` are among `callOptions`. */
-export type PartCall = { readonly to: string; readonly options: JsonObject; readonly otherwise?: PartCall };
+export type PartCall = {
+  readonly to: string;
+  readonly options: JsonObject;
+  readonly otherwise?: PartCall;
+  readonly undo?: PartCall;
+};
 
 /** `work` is already in the step format of the protocol `service`. */
 export type PartStep =

@@ -10,10 +10,11 @@ import {
   type Head,
 } from '../../balancing/balancer.ts';
 import type { MessageBytes } from '../../../core/model/bytes.ts';
-import type { ControlMessage, Message } from './state.ts';
+import type { ControlMessage, Message, OutboxMessage } from './state.ts';
 
-const isControl = (message: Message): message is ControlMessage =>
-  message.kind === 'Probe' || message.kind === 'Report' || message.kind === 'Members';
+const CONTROL_KINDS = new Set(['Probe', 'Report', 'Members', 'OutboxPoll', 'OutboxRows', 'OutboxDelete']);
+
+const isControl = (message: Message): message is ControlMessage | OutboxMessage => CONTROL_KINDS.has(message.kind);
 
 const isFailedCheck = (message: Message): boolean => message.kind === 'HealthReply' && message.isFailing === true;
 

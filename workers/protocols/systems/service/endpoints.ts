@@ -48,6 +48,8 @@ export function isAsync(config: Config, call: Target): boolean {
   return call.async ?? config.async;
 }
 
+export const isToDatabase = ({ route }: Target): boolean => route === 'primary' || route === 'replicas';
+
 /** The group in which a call is counted, if any: its endpoint, or the callee if nobody waits for the call. */
 export function groupOfCall(config: Config, call: Target): string | undefined {
   return call.group ?? (isAsync(config, call) ? call.part : undefined);

@@ -9,6 +9,6 @@ export function nextId(self: Process, instance: Instance): number {
   return ++instance.ids;
 }
 
-export function remember(self: Process, { ids, begun }: Instance): void {
-  self.persist({ ids: ids - (ids % BLOCK) + BLOCK, begun } satisfies Disk);
+export function remember(self: Process, { ids, begun, outbox: { rows } }: Instance): void {
+  self.persist({ ids: ids - (ids % BLOCK) + BLOCK, begun, ...(rows.size > 0 && { rows }) } satisfies Disk);
 }

@@ -50,6 +50,14 @@ export const notes = {
   'service.skip': { weight: 71, slots: [...ended, 'origin', 'number'], forms: { 'dead-letter': ['to'] } },
   'service.retry-message': { weight: 66, slots: ['node', 'trace', 'attempt', 'attempts', 'delay'] },
   'service.unpublished': { weight: 72, slots: ['node', 'trace'], forms: { timeout: [], error: [] } },
+  'service.relay': { weight: 80, slots: ['node', 'from', 'count'] },
+  'service.undo': { weight: 73, slots: ['node', 'trace', 'step', 'part'] },
+  'service.undo-failed': { weight: 79, slots: ['node', 'trace', 'part'] },
+  'service.saga': {
+    weight: 35,
+    slots: ['node', 'trace', 'parent', 'job', 'undone', 'left'],
+    forms: { done: [], empty: [], undone: [], left: [] },
+  },
   'service.done': { weight: 58, slots: [...ended, 'part'], about: ['trace'] },
   'service.fail': { weight: 74, slots: [...ended, 'part'], about: ['trace'], forms: failures },
   'service.retry': { weight: 67, slots: ['node', 'part', 'attempt', 'attempts', 'delay'] },
@@ -63,7 +71,7 @@ export const notes = {
   'service.load': { weight: 5, slots: ['node', 'part', 'percent', 'waiting'] },
 } as const satisfies NoteKinds;
 
-type SlotTypes = Record<'attempt' | 'number' | 'percent' | 'waiting', number> &
+type SlotTypes = Record<'attempt' | 'job' | 'number' | 'percent' | 'undone' | 'waiting', number> &
   Record<'endpoint' | 'parent' | 'part' | 'span' | 'target' | 'to' | 'trace', string> & {
     'service.scale': object;
     waited: number;

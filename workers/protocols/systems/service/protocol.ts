@@ -6,6 +6,7 @@
  * 1. `settings.ts`, `state.ts`.
  * 2. `instance.ts`: the handlers; `clients.ts`: where requests come from.
  * 3. `jobs.ts`, `steps.ts`, `answer.ts`: a request's way through an instance; `cache.ts`, `health.ts`, `messages.ts`, `load/`.
+ *    `saga.ts` undoes its steps; `announcements.ts` and `outbox.ts` tie its messages to its writes.
  * 4. `calls.ts`, `routing.ts`, `connecting.ts`, `breaker.ts`, `pools.ts`: its calls to other parts.
  * 5. `control-plane.ts`: autoscaling, and who is called; `supervisor.ts`, `rollout.ts`: restarts and rolling updates.
  */
@@ -32,6 +33,7 @@ import {
   stopInstance,
   toldAtInstance,
 } from './serving/instance.ts';
+import { OUTBOX_SETTLING } from './serving/outbox.ts';
 import type { Config, Disk, Message, Process, Request, State, Timer } from './state.ts';
 import { mayLeave } from './roster.ts';
 
@@ -47,6 +49,7 @@ export const service: Protocol<Config, State, Message, Timer, Request> = {
   size: sizeOf,
   followsConnections: true,
   takesResets: true,
+  settling: ({ outbox }) => (outbox ? OUTBOX_SETTLING : 0),
   start: (self, config, disk) =>
     config.balancers.includes(self.id)
       ? startBalancerPart(self)

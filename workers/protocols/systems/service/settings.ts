@@ -48,6 +48,8 @@ export const targetFields = {
   /** Indices into `calls`: the fallback after a failure or a miss, and the calls after a success (cache fills). */
   otherwise: { ...place, optional: true },
   afterwards: { ...place, list: true, optional: true },
+  /** The index of the call that undoes this one if the request fails. */
+  undo: { ...place, optional: true },
   /** The index of an earlier call to the same part, whose circuit breaker and primary this call shares. */
   peer: { ...place, optional: true },
 } as const;
@@ -231,6 +233,8 @@ export const serviceSettings = {
   publishBrokers: { type: 'text', list: true, default: [], fixed: true, isAdded: true },
   /** A request waits, at most for `timeout`, until the broker has confirmed each of its messages. */
   waitForPublish: { type: 'boolean', default: false, fixed: true, isAdded: true },
+  /** A database stores a write's messages with it, and they are published until the broker has confirmed them. */
+  outbox: { type: 'boolean', default: false, fixed: true, isAdded: true },
   consumes: { type: 'boolean', default: false, fixed: true },
   /** Further attempts at a message whose handling has failed, each after `messageBackOff`. */
   messageRetries: { type: 'integer', default: 0, minimum: 0, maximum: MANY, isAdded: true },

@@ -16,7 +16,8 @@ export type Target = Config['calls'][number];
 export type Endpoint = Config['endpoints'][number];
 export type EndpointStep = Endpoint['steps'][number];
 
-export type HttpRequest = Extract<Http, { kind: 'Request' }>;
+/** `outbox`: the messages that a database stores with this write. */
+export type HttpRequest = Extract<Http, { kind: 'Request' }> & { readonly outbox?: readonly Announcement[] };
 /**
  * `connection`: the database holds this connection until `Release`. `primary`: where the write has to go instead.
  * `granted`: the caller's pool is limited to this many connections.
@@ -29,11 +30,51 @@ export type HttpResponse = Extract<Http, { kind: 'Response' }> & {
 /** Why a call has to be sent again. That does not count as a retry. */
 export type Redirect = Pick<HttpResponse, 'primary' | 'granted'>;
 export type Message =
-  | Exclude<Http, { kind: 'Response' | 'HealthReply' }>
+  | Exclude<Http, { kind: 'Request' | 'Response' | 'HealthReply' }>
+  | HttpRequest
   | (Extract<Http, { kind: 'HealthReply' }> & { readonly isFailing?: true })
   | HttpResponse
   | { readonly kind: 'Release'; readonly connection: number }
-  | ControlMessage;
+  | ControlMessage
+  | OutboxMessage;
+
+/** `held`: the jobs and the rows that the instance is still at work on. */
+export type OutboxMessage =
+  | { readonly kind: 'OutboxPoll'; readonly part: string; readonly held: readonly string[] }
+  | { readonly kind: 'OutboxRows'; readonly messages: readonly Announcement[] }
+  | { readonly kind: 'OutboxDelete'; readonly id: string };
+
+/** The message about a write that the job with the span `job` is to publish. */
+export type Announcement = {
+  readonly id: string;
+  readonly job: string;
+  readonly part: string;
+  readonly broker: string;
+  readonly to: string;
+  readonly key: string;
+  readonly trace: string;
+  readonly parent: string;
+};
+
+/** A message in the outbox of a database's server. */
+export type Stored = { readonly message: Announcement; readonly server: NodeId };
+
+/** A database's rows by id, each with the instance that is to publish it; and when each instance last wrote or polled. */
+export type Outbox = {
+  readonly rows: Table<{ readonly message: Announcement; readonly owner: NodeId }>;
+  readonly heardAt: Table<Nanoseconds>;
+};
+
+/** A job with steps that can be undone. `undo` is an index into `calls`. */
+export type Saga = {
+  /** The attempts that may have been carried out, and are not yet undone. */
+  readonly made: readonly { readonly call: number; readonly undo: number }[];
+  readonly failure: Outcome | null;
+  readonly undoing: { readonly undo: number; readonly hasFailed: boolean } | null;
+  /** How many undos have succeeded, and how many have failed. */
+  readonly undone: number;
+  readonly left: number;
+};
 
 /** Whether an instance gets requests. Those of a part without an autoscaler are always ready. */
 export type Phase = 'ready' | 'starting' | 'standby';
@@ -90,6 +131,11 @@ export type Scope = {
   readonly key: string;
   readonly write: boolean;
   readonly deadline: Nanoseconds | null;
+  /** For a dual write: the messages that will announce it. */
+  readonly announcements?: readonly Announcement[];
+  /** For a step that can be undone and for its undo: the job. For the undo also its own index in `calls`. */
+  readonly saga?: number;
+  readonly undo?: number;
 };
 
 /** A request at an instance, from its arrival to its answer. */
@@ -103,6 +149,8 @@ export type Job = {
   /** The work step that the job is queued for or began last. `queuedAt` is when it was queued. */
   readonly step: number;
   readonly queuedAt: Nanoseconds;
+  /** The job's messages that are in an outbox. */
+  readonly stored?: readonly Stored[];
 };
 
 /** A job that waits for `open` calls, and then goes on with the step `next`. A message waits here for its retry too. */
@@ -247,8 +295,13 @@ export type InstanceState = {
   readonly busy: NumberMap<Worker>;
   readonly calling: NumberMap<Calling>;
   readonly calls: NumberMap<Call>;
-  /** The jobs that wait for a publish, by the broker's protocol and the message's number. */
-  readonly publishing: Table<number>;
+  /** The jobs and the rows that wait for a publish, by the broker's protocol and the message's number. */
+  readonly publishing: Table<number | string>;
+  /** The rows of an outbox that the broker has not yet confirmed, by id: the server of each. */
+  readonly relaying: Table<NodeId>;
+  readonly outbox: Outbox;
+  /** By the id of the job. */
+  readonly sagas: NumberMap<Saga>;
   /** The number of retries, in flight or waiting. */
   readonly retrying: number;
   readonly peers: readonly Peer[];
@@ -257,6 +310,8 @@ export type InstanceState = {
   readonly load: Load;
   readonly done: number;
   readonly failed: number;
+  /** For the metrics: the spans of the calls that the last event has served. A response may wait in its socket. */
+  readonly served: readonly string[];
   readonly isStopping: boolean;
   readonly phase: Phase;
   /** The instance has been on standby for two probes. The first leaves time for requests in flight. */
@@ -278,12 +333,15 @@ export type State = InstanceState | BalancerState;
 export type Instance = { -readonly [Key in keyof InstanceState]: InstanceState[Key] };
 
 /** Ids must not repeat after a restart, so `ids` is above all that were assigned. */
-export type Disk = { readonly ids: number; readonly begun: number } & Partial<Pick<Control, 'replicas' | 'rollout'>>;
+export type Disk = { readonly ids: number; readonly begun: number } & Partial<
+  Pick<Control, 'replicas' | 'rollout'> & Pick<Outbox, 'rows'>
+>;
 export type Timer =
   | BalancerTimer
   | 'sample'
   | 'exit'
   | 'probe'
+  | 'outbox'
   | `lease:${string}`
   | `${'work' | 'think' | 'wait' | 'back-off' | 'hedge' | 'pool' | 'refused' | 'publish' | 'message'}:${number}`;
 export type Process = Self<Config, Message, Timer>;

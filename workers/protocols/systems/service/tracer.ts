@@ -111,6 +111,8 @@ export const serviceTracer: Tracer = {
     'request.publishes': 'wait',
     'request.retries': 'retry',
     'request.goes-on': 'fallback',
+    'service.undo': 'wait',
+    'service.undo-failed': 'obstacle',
     'service.connect': 'obstacle',
     'service.refuse': 'obstacle',
     'service.unpublished': 'obstacle',
@@ -129,5 +131,6 @@ export const serviceTracer: Tracer = {
     'service.request': null,
     'service.return': null,
     'service.pool': null,
+    'service.saga': null,
   },
 };

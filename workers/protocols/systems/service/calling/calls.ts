@@ -10,7 +10,7 @@ import { judgeRetry } from '../../../shared/requests/calls.ts';
 import { breakerAdmits, breakerCounts, isBreakerClosed } from './breaker.ts';
 import { CACHE_GET } from '../cache.ts';
 import { accepts, connect } from './connecting.ts';
-import { groupOfCall } from '../endpoints.ts';
+import { groupOfCall, isToDatabase } from '../endpoints.ts';
 import { nextId } from '../ids.ts';
 import { isServed } from '../outcome.ts';
 import {
@@ -25,8 +25,9 @@ import {
   takeConnection,
 } from './pools.ts';
 import { doubtPrimary, followPrimary, nodeFor, scopeFor } from './routing.ts';
-import type { Call, Instance, Outcome, Process, Redirect, Scope, Target } from '../state.ts';
+import type { Call, HttpRequest, Instance, Outcome, Process, Redirect, Scope, Target } from '../state.ts';
 import { spanOf } from '../trace.ts';
+import { expectEffect, ruleOutEffect } from './undos.ts';
 
 /** The final outcome of a call, and the job that waits for it. */
 export type Ended = { readonly job: number; readonly outcome: Outcome };
@@ -189,8 +190,9 @@ function send(self: Process, instance: Instance, call: Call): void {
   const named = endpoint === undefined ? args : extended(args, { endpoint });
   self.note('service.call', form === null ? named : extended(named, { form }));
   if (pool > 0) takeConnection(instance, node);
-  if (route === 'kv') return self.tell('kv', { kind: write ? 'write' : 'read', ref: id, key } satisfies StoreOperation);
-  transmit(self, instance, call, timeout);
+  if (route !== 'kv') return transmit(self, instance, call, timeout);
+  expectEffect(self, instance, call);
+  self.tell('kv', { kind: write ? 'write' : 'read', ref: id, key } satisfies StoreOperation);
 }
 
 /** Sends the request, if there is a connection. A request that times out without one never arrives. */
@@ -210,7 +212,8 @@ function transmit(self: Process, instance: Instance, call: Call, timeout: Nanose
   if (endpoint !== undefined) context.endpoint = endpoint;
   const open = Math.min(pool, self.config.poolMin || (pool === UNLIMITED ? 1 : pool));
   if (pool > 0) context.pool = [poolFor(instance, node).inUse, open];
-  self.send(node, {
+  expectEffect(self, instance, call);
+  const request: HttpRequest = {
     kind: 'Request',
     client: self.id,
     request: id,
@@ -222,7 +225,14 @@ function transmit(self: Process, instance: Instance, call: Call, timeout: Nanose
     bytes: 0,
     answer: 0,
     context,
-  });
+  };
+  const outbox = listOutboxRows(self, call);
+  self.send(node, outbox ? { ...request, outbox } : request);
+}
+
+/** The messages that a call stores in an outbox, if any. */
+export function listOutboxRows({ config }: Process, { scope, target }: Call): Scope['announcements'] {
+  return config.outbox && scope.write && isToDatabase(config.calls[target]!) ? scope.announcements : undefined;
 }
 
 /** Sends a SYN again. A call that waits in a pool turns to the next server instead, if its own is down. */
@@ -321,6 +331,7 @@ export function settle(
   }
   const isAnswered = isServed(outcome);
   close(self, instance, call, outcome);
+  ruleOutEffect(instance, call, outcome);
   breakerCounts(self, instance, call.target, id, isAnswered || (primary ?? granted) !== undefined);
   const twin = call.twin === 0 ? undefined : numberMapGet(instance.calls, call.twin);
   if (twin && !isAnswered) return null;

@@ -14,6 +14,14 @@ export function scopeFor(self: Process, request: Scope, { part, keys, skew = 0, 
   return { ...scope, key: `key-${rank}` };
 }
 
+const SHARE_STEPS = 1_000_000;
+
+/** Whether a job is among the share that makes a call. */
+export function isCallMade(self: Process, job: number, target: number): boolean {
+  const { share = 1 } = self.config.calls[target]!;
+  return share >= 1 || self.draw(['call', target, job], SHARE_STEPS) < share * SHARE_STEPS;
+}
+
 /** The instances of a fan-out: consecutive ones from a random start. Null means that the instance is chosen later. */
 export function fanOutOf(self: Process, instance: Instance, target: number, job: number): readonly (NodeId | null)[] {
   const { part, route, fanOut = self.config.fanOut } = self.config.calls[target]!;

@@ -11,6 +11,8 @@ import { connectionMetrics } from '../../../shared/layers/connection-metrics.ts'
 import { instanceLoads, workingInstances } from '../load/parts.ts';
 import { service } from '../protocol.ts';
 import { staleReads } from './stale-reads.ts';
+import { stepsNotUndone, stepsUndone } from './sagas.ts';
+import { dualWriteMetrics } from './unpublished-writes.ts';
 import { writesRepeated } from './repeated-writes.ts';
 
 export const serviceBugs: readonly BugSwitch[] = [
@@ -110,6 +112,9 @@ export const serviceMetrics: readonly Metric[] = [
   counter('deadLetters', 'service.skip', failedBy('dead-letter')),
   cacheHitRatio,
   writesRepeated,
+  ...dualWriteMetrics,
+  stepsUndone,
+  stepsNotUndone,
   staleReads,
   worldMetric('requestsWaiting', (worldView) =>
     workingInstances(worldView).reduce((sum, { waiting }) => sum + waiting.size, 0),

@@ -4,15 +4,13 @@ import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { Scenario } from '../../../../core/model/scenario.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { AccountDraft } from '../../../../core/model/work/account.ts';
-import { numberMapValues } from '../../../../core/util/number-map.ts';
-import { configOf, stateOf } from '../../../shared/folds/access.ts';
+import { configOf } from '../../../shared/folds/access.ts';
 import { keyOf, timedByNotes } from '../../../shared/folds/headline.ts';
-import { queuedJobs } from '../../../shared/requests/queue.ts';
 import { configsOf } from '../../../shared/scenarios/configs.ts';
 import { groupOfCall, isAsync } from '../endpoints.ts';
 import { service } from '../protocol.ts';
 import { serviceSettings } from '../settings.ts';
-import type { Job } from '../state.ts';
+import { listJobsAt } from './reading.ts';
 import { unloadedTime } from './unloaded.ts';
 
 /** A call between parts may be optional or retried, so only clients' calls and async calls are judged on their own. */
@@ -32,18 +30,10 @@ export function hasNodeWithWorkers(scenario: Scenario): boolean {
   );
 }
 
-/** The requests that a node's workers have begun, or that wait for one of them. */
-function listJobs(worldView: WorldView, node: NodeId): readonly Job[] {
-  const state = stateOf(service, worldView, node);
-  if (!state || state.role === 'balancer') return [];
-  const begun = [...numberMapValues(state.busy), ...numberMapValues(state.calling)];
-  return [...begun.map(({ job }) => job), ...queuedJobs(state.waiting, 'FIFO')];
-}
-
 /** A callee serves a crashed service's calls all the same, so only those that have not reached it fail. */
 function withdrawTakenCalls(work: AccountDraft, worldView: WorldView, caller: NodeId): void {
   if (configOf(service, worldView, caller)?.clients.includes(caller)) return;
-  for (const { source } of worldView.nodes.flatMap((node) => listJobs(worldView, node))) {
+  for (const { source } of worldView.nodes.flatMap((node) => listJobsAt(worldView, node))) {
     if (source.kind === 'call' && source.client === caller) work.withdraw(keyOf(caller, source.request));
   }
 }

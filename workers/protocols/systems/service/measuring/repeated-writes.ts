@@ -2,12 +2,12 @@
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { Metric, WorldView } from '../../../../core/model/invariant.ts';
 import { isNote, type Notes } from '../../../../core/model/note.ts';
-import { numberMapGet } from '../../../../core/util/number-map.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
-import { configOf, isEventOf, stateOf } from '../../../shared/folds/access.ts';
+import { configOf, isEventOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
 import type { Config } from '../state.ts';
 import { spanOf } from '../trace.ts';
+import { findCall } from './reading.ts';
 
 /** All attempts of a call have one `path`, also across the attempts of its callers. */
 type Attempt = { readonly path: string; readonly endpoint: string; readonly writes: boolean; readonly holder?: Holder };
@@ -42,7 +42,7 @@ function chooseWatched(worldView: WorldView): Writes['watched'] {
     ({ retries, hedge, attempts, consumes }) => retries || hedge || attempts > 1 || consumes,
   );
   if (!repeats && !calls.some(({ retries, hedge }) => retries ?? hedge)) return 'none';
-  return calls.some(({ write }) => write) ? 'all' : 'writes';
+  return calls.some(({ write, undo }) => write || undo !== undefined) ? 'all' : 'writes';
 }
 
 function isIdempotent({ idempotent, endpoints }: Config, endpoint: string | undefined): boolean {
@@ -68,8 +68,7 @@ function takeKey(writes: Writes, path: string, taker: Holder, config: Config, wo
 
 function seeCall(writes: Writes, args: Notes['service.call'], worldView: WorldView): Writes {
   const { node, span, trace, endpoint = '', to } = args;
-  const state = stateOf(service, worldView, node);
-  const call = state && state.role !== 'balancer' && numberMapGet(state.calls, Number(span.slice(node.length + 1)));
+  const call = findCall(worldView, args);
   if (!call || (!call.scope.write && writes.watched === 'writes')) return writes;
   // A cache that passes nothing on only drops a key.
   const callee = configOf(service, worldView, to);
@@ -79,12 +78,19 @@ function seeCall(writes: Writes, args: Notes['service.call'], worldView: WorldVi
   const request = parent?.path ?? trace;
   const withKey = takeKey(writes, request, { node, span: args.parent }, config, worldView);
   const pathOfCaller = withKey ? request : `${node} ${call.job}`;
-  const path = `${pathOfCaller} ${config.part} ${call.target} ${call.isPinned ? to : ''}`;
+  const round = call.scope.saga === undefined ? '' : (recall(writes, `undone ${request} ${config.part}`)?.path ?? '');
+  const path = `${pathOfCaller} ${config.part} ${call.target} ${call.isPinned ? to : ''}${round}`;
   const next = remember(withKey ?? writes, `span ${span}`, { path, endpoint, writes: call.scope.write });
   // A write is made by the last part that it is passed on to.
   return parent?.writes && call.scope.write
     ? remember(next, `span ${args.parent}`, { ...parent, writes: false })
     : next;
+}
+
+/** After a saga is undone, the request's next attempt makes its steps anew, and does not repeat them. */
+function seeUndone(writes: Writes, { node, job, trace, parent }: Notes['service.saga'], { part }: Config): Writes {
+  const request = recall(writes, `span ${parent}`)?.path ?? trace;
+  return remember(writes, `undone ${request} ${part}`, { path: spanOf(node, job), endpoint: '', writes: false });
 }
 
 function seeAnswer(writes: Writes, { node, span, status }: Required<Holder>, config: Config): Writes {
@@ -107,6 +113,9 @@ function see(before: Writes, event: TapeEvent, worldView: WorldView): Writes {
   if (writes.watched === 'none') return writes;
   for (const effect of event.effects) {
     if (isNote(effect, 'service.call')) writes = seeCall(writes, effect.args, worldView);
+    if (isNote(effect, 'service.saga') && effect.args.form === 'undone') {
+      writes = seeUndone(writes, effect.args, configOf(service, worldView, event.node)!);
+    }
     if (effect.kind !== 'send' || effect.message.kind !== 'Response') continue;
     const { client, request, status } = effect.message;
     const answer = { node: event.node, span: spanOf(client, request), status };
@@ -117,7 +126,7 @@ function see(before: Writes, event: TapeEvent, worldView: WorldView): Writes {
 
 export const writesRepeated: Metric<Writes> = {
   name: 'writesRepeated',
-  on: ['service.call', 'service.answer', 'service.refuse', 'intervention'],
+  on: ['service.call', 'service.answer', 'service.refuse', 'service.saga', 'intervention'],
   initial: { repeated: 0, parts: [], watched: null, recent: emptyTable(), older: emptyTable() },
   step: see,
   read: ({ repeated }) => repeated,

@@ -2,6 +2,7 @@
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import { numberMapGet, numberMapRemove, numberMapSet } from '../../../../core/util/number-map.ts';
 import { endMessage } from './messages.ts';
+import { storeRows } from './outbox.ts';
 import { releaseAllHeld } from '../calling/pools.ts';
 import { isServed, statuses } from '../outcome.ts';
 import type { HttpResponse, Instance, Job, Outcome, Process, Redirect, Source } from '../state.ts';
@@ -62,6 +63,8 @@ export function answer(self: Process, instance: Instance, job: Job, outcome: Out
     : { node: self.id, trace: scope.trace, took, form: outcome };
   if (source.kind === 'user') return answerUser(self, instance, job, outcome);
   if (source.kind === 'message') return endMessage(self, instance, job, source, isOk);
+  if (outcome === 'ok') instance.served = [...instance.served, scope.parent];
+  if (isOk && scope.announcements) storeRows(self, instance, source.from, scope.announcements);
   self.note(isOk ? 'service.answer' : 'service.refuse', about);
   const response: { -readonly [Key in keyof HttpResponse]: HttpResponse[Key] } = {
     kind: 'Response',

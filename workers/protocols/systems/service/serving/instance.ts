@@ -20,6 +20,7 @@ import { beginProbe, receiveCheck } from './health.ts';
 import { nextId } from '../ids.ts';
 import { admit, createJob, fillWorkers } from './jobs.ts';
 import { endPublish, hearOfPublish, takeRetriedMessage } from './messages.ts';
+import { emptyOutbox, learnOfRows, pollOutbox, receiveOutboxMessage } from './outbox.ts';
 import { accrued, sample, startLoad } from '../load/utilisation.ts';
 import {
   WHOLE_POOL,
@@ -36,6 +37,8 @@ import {
 } from '../state.ts';
 import { messageTrace, spanOf } from '../trace.ts';
 import { isWatched } from '../roster.ts';
+
+const noSpans: readonly string[] = [];
 
 function roleOf(node: NodeId, { clients, caches, databases, instances }: Config): InstanceState['role'] {
   if (instances.length > 0) return 'control';
@@ -60,6 +63,9 @@ export function startInstance(self: Process, config: Config, disk: Disk | undefi
     calling: emptyNumberMap(),
     calls: emptyNumberMap(),
     publishing: emptyTable(),
+    relaying: emptyTable(),
+    outbox: disk?.rows ? { ...emptyOutbox, rows: disk.rows } : emptyOutbox,
+    sagas: emptyNumberMap(),
     retrying: 0,
     peers: config.calls.map(() => unknownPeer),
     bucket: { level: config.rateBurst, at: self.monotonic },
@@ -67,6 +73,7 @@ export function startInstance(self: Process, config: Config, disk: Disk | undefi
     load: startLoad(self),
     done: 0,
     failed: 0,
+    served: noSpans,
     isStopping: false,
     phase: config.standby.includes(self.id) ? 'standby' : isDelayed ? 'starting' : 'ready',
     isShutDown: false,
@@ -80,14 +87,15 @@ export function startInstance(self: Process, config: Config, disk: Disk | undefi
   if (instance.role === 'control') instance.control = startControl(self, disk);
   else if (instance.role === 'clients') startClients(self, instance);
   else self.setTimer('sample', SECOND, true);
+  if (config.outbox) self.setTimer('outbox', 0, true);
   return instance;
 }
 
 /** An idle instance that is stopping waits this long, because its consumer may be handing over the next message. */
 const EXIT_DELAY = MILLISECOND;
 
-function isIdle({ waiting, busy, calling, calls }: InstanceState): boolean {
-  return waiting.size + busy.size + calling.size + calls.size === 0;
+function isIdle({ waiting, busy, calling, calls, relaying }: InstanceState): boolean {
+  return waiting.size + busy.size + calling.size + calls.size + relaying.size === 0;
 }
 
 /** Handles one event: `change` mutates a copy of the state, and then idle workers take queued jobs. */
@@ -107,6 +115,9 @@ export function handled(self: Process, state: InstanceState, change: (instance: 
     calling: state.calling,
     calls: state.calls,
     publishing: state.publishing,
+    relaying: state.relaying,
+    outbox: state.outbox,
+    sagas: state.sagas,
     retrying: state.retrying,
     peers: state.peers,
     bucket: state.bucket,
@@ -114,6 +125,7 @@ export function handled(self: Process, state: InstanceState, change: (instance: 
     load: accrued(state, self.monotonic),
     done: state.done,
     failed: state.failed,
+    served: noSpans,
     isStopping: state.isStopping,
     phase: state.phase,
     isShutDown: state.isShutDown,
@@ -152,6 +164,10 @@ export function receiveAtInstance(self: Process, instance: Instance, from: NodeI
       return disconnected(self, instance, from);
     case 'HealthCheck':
       return receiveCheck(self, instance, from, message.number);
+    case 'OutboxPoll':
+    case 'OutboxRows':
+    case 'OutboxDelete':
+      return receiveOutboxMessage(self, instance, from, message);
     case 'HealthReply':
       return;
   }
@@ -178,12 +194,14 @@ function report(self: Process, { load, done, failed, isStopping, openProbe }: In
 }
 
 function requested(self: Process, instance: Instance, from: NodeId, message: HttpRequest): void {
-  const { client, request, attempt, stream, key } = message;
+  const { client, request, attempt, stream, key, outbox } = message;
   const parent = spanOf(client, request);
   const { trace, write, timeout, endpoint = '', pool } = message.context ?? { trace: parent, write: false, timeout: 0 };
   const deadline = self.config.deadlines && timeout > 0 ? self.monotonic + timeout : null;
   const source = { kind: 'call', from, client, request, attempt, stream, isPooled: pool !== undefined } as const;
-  const job = createJob(self, nextId(self, instance), source, { trace, parent, key, write, deadline }, endpoint);
+  const scope = { trace, parent, key, write, deadline };
+  const id = nextId(self, instance);
+  const job = createJob(self, id, source, outbox ? { ...scope, announcements: outbox } : scope, endpoint);
   const isStarting = instance.phase === 'starting' && self.config.readyAfter > 0;
   if (instance.isShutDown || isStarting) return answer(self, instance, job, 'connection');
   if (instance.role !== 'database' || grantConnection(self, instance, from, message)) return admit(self, instance, job);
@@ -194,9 +212,11 @@ function requested(self: Process, instance: Instance, from: NodeId, message: Htt
 function responded(self: Process, instance: Instance, from: NodeId, response: HttpResponse): void {
   const { stream, status, connection } = response;
   if (connection !== undefined) self.send(from, { kind: 'Release', connection });
-  const isUnderway = numberMapGet(instance.calls, stream)?.node === from;
-  if (isUnderway) callEnded(self, instance, settle(self, instance, stream, outcomeOf(status), response));
-  else self.note('service.late', { node: self.id });
+  const call = numberMapGet(instance.calls, stream);
+  if (call?.node !== from) return self.note('service.late', { node: self.id });
+  const outcome = outcomeOf(status);
+  if (outcome === 'ok') learnOfRows(self, instance, call, from);
+  callEnded(self, instance, settle(self, instance, stream, outcome, response));
 }
 
 /** A connection whose query is still running stays busy. */
@@ -206,6 +226,7 @@ function release(instance: Instance, id: number): void {
 
 export function expireAtInstance(self: Process, instance: Instance, timer: Timer): void {
   if (timer === 'sample') return sample(self, instance);
+  if (timer === 'outbox') return pollOutbox(self, instance);
   if (timer === 'probe') {
     instance.control &&= probeInstances(self, instance.control);
     return;

@@ -6,6 +6,7 @@ import { takeToken } from '../../../shared/requests/token-bucket.ts';
 import { dequeue, enqueue, slowdown } from '../../../shared/requests/queue.ts';
 import { variate, type Draws } from '../../../shared/variates.ts';
 import { answer } from './answer.ts';
+import { endJob } from './saga.ts';
 import { isLate } from '../calling/calls.ts';
 import { listSteps } from '../endpoints.ts';
 import { nextId } from '../ids.ts';
@@ -69,7 +70,7 @@ function runOnCore(instance: Instance, now: Nanoseconds, work: Nanoseconds): Nan
 }
 
 export function beginWork(self: Process, instance: Instance, job: Job): void {
-  if (isLate(self, job.scope)) return answer(self, instance, job, 'timeout');
+  if (isLate(self, job.scope)) return endJob(self, instance, job, 'timeout');
   if (job.source.kind === 'check' && job.endpoint === '') return answer(self, instance, job, 'ok');
   const now = self.monotonic;
   const work = Math.round(drawWork(self, job) * slowdown(self.config, instance.bootedAt, now));

@@ -4,15 +4,25 @@ import { numberMapGet, numberMapRemove, numberMapSet } from '../../../../core/ut
 import { tableGet, tableRemove, tableSet } from '../../../../core/util/table.ts';
 import type { Handled, Publish, PublishNews } from '../../../shared/layers/application.ts';
 import { timeoutFor, type Ended } from '../calling/calls.ts';
+import { listSteps } from '../endpoints.ts';
 import { nextId } from '../ids.ts';
+import { announcementId } from './announcements.ts';
+import { endRelay, publishRow } from './outbox.ts';
 import type { Instance, Job, Outcome, Process, Source } from '../state.ts';
 
 function messageOf({ scope: { key, trace, parent } }: Job, to: string): Publish {
   return { kind: 'publish', to, key, trace, parent };
 }
 
-/** @returns whether the job waits for the result */
-export function publishMessage(self: Process, job: Job, broker: string, topic: string): boolean {
+/** @returns whether the job waits for the result. It need not for a message that is safe in an outbox. */
+export function publishMessage(self: Process, instance: Instance, job: Job, step: number): boolean {
+  const { publish: topic, broker = self.config.broker } = listSteps(self.config, job.endpoint)[step]!;
+  if (topic === undefined) return false;
+  const row = job.stored?.find(({ message }) => message.id === announcementId(self, job, step));
+  if (row) {
+    publishRow(self, instance, row);
+    return false;
+  }
   const { waitForPublish } = self.config;
   self.tell(broker, waitForPublish ? { ...messageOf(job, topic), ref: job.id } : messageOf(job, topic));
   const timeout = waitForPublish ? timeoutFor(self, job.scope, self.config) : 0;
@@ -26,9 +36,11 @@ export function hearOfPublish(self: Process, instance: Instance, broker: string,
     instance.publishing = tableSet(instance.publishing, key, news.ref);
     return null;
   }
-  const job = tableGet(instance.publishing, key) ?? 0;
+  const ref = tableGet(instance.publishing, key) ?? 0;
   instance.publishing = tableRemove(instance.publishing, key);
-  return endPublish(self, instance, job, news.ok ? 'ok' : 'error');
+  if (typeof ref === 'number') return endPublish(self, instance, ref, news.ok ? 'ok' : 'error');
+  endRelay(self, instance, ref, news.ok);
+  return null;
 }
 
 /** After a timeout the client still has the message, so the broker may get it although the request has failed. */

@@ -6,14 +6,16 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { numberMapGet, numberMapRemove, numberMapSet } from '../../../../core/util/number-map.ts';
 import { tableGet, tableRemove, tableSet } from '../../../../core/util/table.ts';
 import type { StoreOperation } from '../../../shared/layers/application.ts';
+import { listAnnouncements } from './announcements.ts';
 import { answer, releaseWorker } from './answer.ts';
 import { CACHE_GET, CACHE_SET, invalidated, LEASE_TIME, lookedUp, stored } from '../cache.ts';
 import { beginCall, type Ended } from '../calling/calls.ts';
 import { listSteps } from '../endpoints.ts';
 import { beginWork, happens, queueForWork } from './jobs.ts';
 import { publishMessage } from './messages.ts';
-import { fanOutOf, scopeFor } from '../calling/routing.ts';
-import type { Instance, Job, Outcome, Process } from '../state.ts';
+import { fanOutOf, isCallMade, scopeFor } from '../calling/routing.ts';
+import { endCallOfFailed, endJob, failAfterCalls, joinSaga } from './saga.ts';
+import type { Config, Instance, Job, Outcome, Process, Scope } from '../state.ts';
 
 export function finishWork(self: Process, instance: Instance, id: number): void {
   const { job } = numberMapGet(instance.busy, id)!;
@@ -24,7 +26,7 @@ export function finishWork(self: Process, instance: Instance, id: number): void 
   const hasFailed =
     (isFirst && happens(self, config.errors, 'error', id)) ||
     (ofStep > 0 && happens(self, ofStep, `error ${job.step}`, id));
-  if (hasFailed) return answer(self, instance, job, 'error');
+  if (hasFailed) return endJob(self, instance, job, 'error');
   if (instance.role === 'cache') return askCache(self, instance, job);
   const { write, key } = job.scope;
   const needsPrimary = config.replication !== '' && (write || config.readsAtPrimary);
@@ -37,9 +39,9 @@ export function finishWork(self: Process, instance: Instance, id: number): void 
 export function takeSteps(self: Process, instance: Instance, job: Job, first: number): void {
   const steps = listSteps(self.config, job.endpoint);
   for (let at = first; at < steps.length; at++) {
-    const { work, calls, publish, broker = self.config.broker } = steps[at]!;
+    const { work, calls, publish } = steps[at]!;
     if (work !== undefined && instance.role !== 'clients') return resumeWork(self, instance, job, at);
-    let open = Number(publish !== undefined && publishMessage(self, job, broker, publish));
+    let open = Number(publish !== undefined && publishMessage(self, instance, job, at));
     let failure: Outcome | undefined;
     for (const target of calls ?? []) {
       for (const ended of callPart(self, instance, job, target)) {
@@ -47,7 +49,7 @@ export function takeSteps(self: Process, instance: Instance, job: Job, first: nu
         else if (ended.outcome !== 'ok') failure ??= ended.outcome;
       }
     }
-    if (failure) return finish(self, instance, job, failure);
+    if (failure) return fail(self, instance, job, failure, open);
     if (open === 0) continue;
     instance.calling = numberMapSet(instance.calling, job.id, { job, next: at + 1, open });
     return;
@@ -63,16 +65,29 @@ function resumeWork(self: Process, instance: Instance, before: Job, step: number
   else queueForWork(self, instance, job);
 }
 
-const SHARE_STEPS = 1_000_000;
+function canBeUndone(config: Config, place: number): boolean {
+  const { undo, otherwise = place } = config.calls[place] ?? {};
+  return undo !== undefined || (otherwise > place && canBeUndone(config, otherwise));
+}
+
+/** The job's scope, with what a dual write and a saga add to it for one call. */
+function scopeOfCall(self: Process, instance: Instance, job: Job, target: number): Scope {
+  const mayAnnounce = instance.role === 'service' && self.config.broker !== '';
+  const announcements = mayAnnounce ? listAnnouncements(self, job, target) : [];
+  const scope = announcements.length > 0 ? { ...job.scope, announcements } : job.scope;
+  if (!canBeUndone(self.config, target)) return scope;
+  joinSaga(instance, job);
+  return { ...scope, saga: job.id };
+}
 
 /** @returns for each call that the job waits for, its end, or null while it is under way */
 function callPart(self: Process, instance: Instance, job: Job, target: number): readonly (Ended | null)[] {
   const called = self.config.calls[target];
-  if (!called) return [];
-  const { share = 1, async = self.config.async } = called;
-  if (share < 1 && self.draw(['call', target, job.id], SHARE_STEPS) >= share * SHARE_STEPS) return [];
+  if (!called || !isCallMade(self, job.id, target)) return [];
+  const { async = self.config.async } = called;
+  const own = scopeOfCall(self, instance, job, target);
   // Nobody waits for an asynchronous call, so the caller's deadline does not bind it.
-  const scope = scopeFor(self, async ? { ...job.scope, deadline: null } : job.scope, called);
+  const scope = scopeFor(self, async ? { ...own, deadline: null } : own, called);
   const ends = fanOutOf(self, instance, target, job.id).map((node) =>
     beginCall(self, instance, async ? 0 : job.id, scope, target, node),
   );
@@ -87,14 +102,21 @@ export function callEnded(self: Process, instance: Instance, ended: Ended | null
   const calling = ended && numberMapGet(instance.calling, ended.job);
   if (!ended || !calling) return;
   const { job, next, open } = calling;
-  if (ended.outcome !== 'ok') return finish(self, instance, job, ended.outcome, primary);
+  if (numberMapGet(instance.sagas, job.id)?.failure) return endCallOfFailed(self, instance, job.id, ended.outcome);
+  if (ended.outcome !== 'ok') return fail(self, instance, job, ended.outcome, open - 1, primary);
   if (open === 1) return takeSteps(self, instance, job, next);
   instance.calling = numberMapSet(instance.calling, job.id, { job, next, open: open - 1 });
 }
 
+/** @param open the calls of the step that are still under way */
+function fail(self: Process, instance: Instance, job: Job, outcome: Outcome, open: number, primary?: NodeId): void {
+  if (numberMapGet(instance.sagas, job.id)) failAfterCalls(self, instance, job, outcome, open);
+  else finish(self, instance, job, outcome, primary);
+}
+
 function finish(self: Process, instance: Instance, job: Job, outcome: Outcome, primary?: NodeId): void {
   instance.calling = numberMapRemove(instance.calling, job.id);
-  answer(self, instance, job, outcome, primary === undefined ? undefined : { primary });
+  endJob(self, instance, job, outcome, primary === undefined ? undefined : { primary });
   if (instance.role === 'cache') updateCache(self, instance, job, outcome);
 }
 
