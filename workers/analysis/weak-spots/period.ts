@@ -21,7 +21,9 @@ export function startKernel({ scenario, registry }: Runnable, interventions: rea
   // Waits are sampled by windows of a second. The horizon sets their length, and changes no event.
   const horizon = 100 * SECOND;
   // Only an expectation can ask for a protocol's other metrics.
-  const metrics = !scenario.expect?.length && { metrics: ['writesRepeated', 'messagesHandledAgain'] };
+  const metrics = !scenario.expect?.length && {
+    metrics: ['writesRepeated', 'writesUnpublished', 'messagesHandledAgain'],
+  };
   const subject = { scenario: { ...scenario, horizon }, registry };
   return kernelOf(subject, interventions, { isUnwatched: true, skipsSelfTests: true, ...metrics });
 }
@@ -78,5 +80,6 @@ export function runPeriod(kernel: Kernel, period: Period, deadline: Nanoseconds,
     offered: Math.max(0, offered),
     delayP99Ms,
     writesRepeated: readMetric(kernel, 'writesRepeated'),
+    writesUnpublished: readMetric(kernel, 'writesUnpublished'),
   };
 }

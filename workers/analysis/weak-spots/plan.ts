@@ -103,7 +103,7 @@ function describeOutage(kernel: Kernel, report: WorkReport, from: Nanoseconds): 
 function measureBaseline(kernel: Kernel, period: Period, { headline }: WorkReport) {
   const { from, to: repair } = period;
   const deadline = headline.overdueAfter ?? DEADLINE_MIN;
-  const { recorder, offered, delayP99Ms, writesRepeated } = runPeriod(kernel, period, deadline);
+  const { recorder, offered, delayP99Ms, writesRepeated, writesUnpublished } = runPeriod(kernel, period, deadline);
   const end = repair + Math.max(deadline, AFTERWARDS);
   const report = runUntil(kernel, end);
   const outage = describeOutage(kernel, report, from);
@@ -116,7 +116,18 @@ function measureBaseline(kernel: Kernel, period: Period, { headline }: WorkRepor
   const work = recorder.read(end);
   const missed = listMissed(kernel, end);
   const conditions = kernel.folds.conditions(kernel.world, end);
-  return { unit, deadline, writesRepeated, conditions, work, offered, delayP99Ms, outage, missed } as const;
+  return {
+    unit,
+    deadline,
+    writesRepeated,
+    writesUnpublished,
+    conditions,
+    work,
+    offered,
+    delayP99Ms,
+    outage,
+    missed,
+  } as const;
 }
 
 type ListFailures = (settled: Kernel, duration: Nanoseconds) => readonly Listed[];
@@ -164,7 +175,7 @@ export function planTrials(subject: Runnable, method: WeakSpotMethod, list: List
   const failures = list(kernel, duration).map(({ failure }) => withOwners(subject.scenario, failure));
   const settled = forkKernel(kernel);
   const lengths = new TrialLengths(subject, kernel, from, failures);
-  const { deadline, work, writesRepeated, conditions, ...found } = measureBaseline(
+  const { deadline, work, writesRepeated, writesUnpublished, conditions, ...found } = measureBaseline(
     kernel,
     { from, to: from + duration },
     report,
@@ -182,7 +193,12 @@ export function planTrials(subject: Runnable, method: WeakSpotMethod, list: List
   const trials = listTrials(settled, list, found.outage ? [] : lengths.choose(method, duration, deadline), from);
   const meanExtraDuration = trials.reduce((sum, trial) => sum + (trial.duration - duration) / trials.length, 0);
   const eventsPerTrial = Math.round(eventsUsually * (1 + meanExtraDuration / timeUsually));
-  return { terms: { baseline, work, deadline, writesRepeated, conditions }, trials, eventsPerTrial, atStart };
+  return {
+    terms: { baseline, work, deadline, writesRepeated, writesUnpublished, conditions },
+    trials,
+    eventsPerTrial,
+    atStart,
+  };
 }
 
 /** @throws InputError as `planTrials` does, and where nothing can fail */

@@ -9,7 +9,6 @@ import type { Violation } from '../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { sumOutages } from '../../core/model/work/outages.ts';
 import { writeEventsLine } from '../../io/scenarios/short/events-line.ts';
-import type { Writes } from '../../protocols/systems/service/measuring/repeated-writes.ts';
 import { listParts } from '../../protocols/systems/service/load/parts.ts';
 import { getOrInsert } from '../../core/util/map.ts';
 import { lookUp } from '../../core/util/names.ts';
@@ -20,7 +19,6 @@ import {
   countUnits,
   findEffect,
   findGroup,
-  isBeyondChance,
   isSameGroup,
   isUnserved,
 } from '../runs/effect/effect.ts';
@@ -31,6 +29,7 @@ import { countBad } from '../../core/model/work/counts.ts';
 import { forkKernel, type Runnable } from '../runs/run.ts';
 import { DURATION_STEP, listMissed, readMetric, runPeriod, runUntil, startKernel } from './period.ts';
 import { costOf, failedShareOf, findMostHarmed } from './report/shares.ts';
+import { countBadWrites } from './bad-writes.ts';
 import { describeCause, listLongest, repeatsFailure } from './cause.ts';
 import { measureShares } from './expected-shares.ts';
 import { severityOf } from './report/ranking.ts';
@@ -45,7 +44,7 @@ const PATIENCE_MAX = 120 * SECOND;
 const FEW_EVENTS = 20_000;
 
 /** What happens without a failure, in the time of one. */
-export type Usual = Pick<TrialTerms, 'work' | 'writesRepeated' | 'conditions'> & {
+export type Usual = Pick<TrialTerms, 'work' | 'writesRepeated' | 'writesUnpublished' | 'conditions'> & {
   readonly delayP99Ms: number | null;
   readonly outage: Nanoseconds;
 };
@@ -216,11 +215,6 @@ function countHarmed(whole: RunRecord, finding: Finding | undefined): number {
   return Math.max(0, Math.round(countBad(counts) - badShareOf(finding.without) * counts.judged));
 }
 
-/** The repeated writes beyond the usual number; 0 if chance explains the rise. */
-function countAdded(repeated: number, usually: number): number {
-  return isBeyondChance(Math.max(0, repeated - usually), usually) ? repeated - usually : 0;
-}
-
 const haveEndedBefore = (outages: readonly RunOutage[], time: Nanoseconds): boolean =>
   outages.length > 0 && outages.every(({ to }) => to !== null && to < time);
 
@@ -255,11 +249,9 @@ function measureHarm(kernel: Kernel, terms: TrialTerms, trial: FailureTrial, usu
   const isExercised = unit === 'time' || (trial.isReached && findings.every(({ kind }) => kind !== 'not-tested'));
   if ((recovery ?? Infinity) > Math.min(duration, PATIENCE)) observations.push(observe(kernel, until));
   const costly = findings.filter((finding) => costOf(finding) > 0);
-  const repeatedUsually = Math.ceil((usual.writesRepeated * until) / (period.to + terms.deadline));
-  const writesRepeated = countAdded(readMetric(kernel, 'writesRepeated'), repeatedUsually);
-  const writes = kernel.folds.metricFold(kernel.world, 'writesRepeated') as Writes;
+  const writes = countBadWrites(kernel, usual, until / (period.to + terms.deadline));
   const loss = findFirstSince(kernel.world.losses, period.from);
-  const failure = { ...trial.failure, writesRepeated, ...(writesRepeated > 0 && { repeatedAt: writes.parts }), loss };
+  const failure = { ...trial.failure, ...writes, loss };
   const doubts = listDoubts(trial, findSaturated(observations, failure));
   const spot: Spot = {
     ...failure,

@@ -62,6 +62,7 @@ export type TrialTerms = {
   /** The work during the time of the failure, in the run without any. */
   readonly work: RunRecord;
   readonly writesRepeated: number;
+  readonly writesUnpublished: number;
   readonly conditions: readonly ConditionPeriod[];
   /** The work of a design that this one is compared with, for its deadlines. */
   readonly otherWork?: RunRecord;
@@ -113,7 +114,7 @@ export type Cause = {
 };
 
 /** A change of the design, and what the failure does with it. */
-export type Fix = Pick<Spot, 'failedShare' | 'recoversAfterMs' | 'writesRepeated'> & {
+export type Fix = Pick<Spot, 'failedShare' | 'recoversAfterMs' | 'writesRepeated' | 'writesUnpublished'> & {
   /** `title` in English. */
   readonly text: string;
   readonly title: InEachLanguage;
@@ -179,6 +180,9 @@ export type Spot = Failure & {
   readonly growingQueue: string | null;
   /** The parts that have made a write twice. */
   readonly repeatedAt?: readonly string[];
+  /** The writes that are stored and never published, beyond the usual ones, and their services. Absent if none. */
+  readonly writesUnpublished?: number;
+  readonly unpublishedAt?: readonly string[];
   /** The share of the work that is bad because of the failure: of all clients, or of a consumer or async callee if higher. */
   readonly failedShare: number;
   /** That share within the baseline's length, which a failure may exceed. The results of 1.1.0 lack it. */

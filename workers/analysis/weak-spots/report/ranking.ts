@@ -6,9 +6,9 @@ import { isLoss, lostShareOf } from './shares.ts';
 export type Severity = 0 | 1 | 2 | 3;
 
 /** The order of the findings: a broken check, work that is lost for good, an outage that lasts, and then the rest. */
-export function gravityOf({ violation, loss, findings, recoversAfterMs }: Spot): number {
+export function gravityOf({ violation, loss, findings, recoversAfterMs, writesUnpublished }: Spot): number {
   if (violation !== null) return 3;
-  if (loss !== null || findings.some(isLoss)) return 2;
+  if (loss !== null || findings.some(isLoss) || writesUnpublished) return 2;
   return recoversAfterMs === null ? 1 : 0;
 }
 

@@ -41,8 +41,8 @@ export function listRows(ranked: readonly Spot[]): Row[] {
 
 /** Whether fixes are sought for a spot. They are judged by bad work, so a failure that only adds delay has none. */
 export function isFixable(spot: Spot): boolean {
-  const { writesRepeated = 0, recoversAfterMs, loss, accepted, parts, cause } = spot;
-  const isBad = shareOf(spot) + writesRepeated > 0 || recoversAfterMs === null || loss !== null;
+  const { writesRepeated = 0, writesUnpublished = 0, recoversAfterMs, loss, accepted, parts, cause } = spot;
+  const isBad = shareOf(spot) + writesRepeated + writesUnpublished > 0 || recoversAfterMs === null || loss !== null;
   return !accepted && isBad && parts.length + (cause?.path.length ?? 0) > 0;
 }
 

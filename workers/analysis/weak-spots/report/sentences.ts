@@ -87,7 +87,16 @@ export class Sentences {
 
   /** A failure's effects, the gravest first. */
   #effects(spot: Spot): string[] {
-    const { failedShare, outageMs, groups, violation, loss, growingQueue, writesRepeated = 0 } = spot;
+    const {
+      failedShare,
+      outageMs,
+      groups,
+      violation,
+      loss,
+      growingQueue,
+      writesRepeated = 0,
+      writesUnpublished = 0,
+    } = spot;
     const text = this.#text;
     const outage = { groups: groups.join(', '), time: formatTime(outageMs) };
     return [
@@ -95,6 +104,7 @@ export class Sentences {
       ...this.#work(spot),
       loss !== null && text('spots.effect.loss', { check: loss }),
       writesRepeated > 0 && text('spots.effect.repeated', { count: writesRepeated }),
+      writesUnpublished > 0 && text('spots.effect.unpublished', { count: writesUnpublished }),
       growingQueue !== null && text('spots.effect.queue', { part: growingQueue }),
       failedShare === 0 &&
         outageMs > 0 &&
@@ -202,6 +212,7 @@ export class Sentences {
     const [earlier = 0, later = 0] = [before, after].map(({ recoversAfterMs }) => recoversAfterMs ?? Infinity);
     const change = this.shares(before, after);
     const repeated = [before, after].map(({ writesRepeated = 0 }) => writesRepeated);
+    const unpublished = [before, after].map(({ writesUnpublished = 0 }) => writesUnpublished);
     const failed = [countFailed(before.findings), countFailed(after.findings ?? [])] as const;
     const hasLoss = Math.max(...after.lostShares) > 0;
     return [
@@ -209,6 +220,7 @@ export class Sentences {
       hasLoss && this.#text('spots.gain.lost', { change: after.lostShares.map(formatShare).join(' → ') }),
       failed[1] > failed[0] && this.#text('spots.gain.failed', { change: failed.join(' → ') }),
       repeated.some(Boolean) && this.#text('spots.gain.repeated', { change: repeated.join(' → ') }),
+      unpublished.some(Boolean) && this.#text('spots.gain.unpublished', { change: unpublished.join(' → ') }),
       Math.abs(earlier - later) > 2 * AT_ONCE_MS &&
         this.#text('spots.gain.recovery', { change: `${recovery(before)} → ${recovery(after)}` }),
     ]

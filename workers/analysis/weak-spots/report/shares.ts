@@ -77,8 +77,12 @@ export const lostShareOf = ({ findings }: Spot): number => Math.max(0, ...findin
 export const countLost = ({ findings }: Spot): number =>
   Math.round(Math.max(0, ...findings.map((finding) => lossOf(finding) * finding.with.judged)));
 
-function repeatedShareOf({ writesRepeated = 0, findings }: Spot): number {
-  return Math.min(1, writesRepeated / Math.max(1, ...findings.map(({ without }) => without.offered)));
+/** The share of the writes that are made twice, or never published. */
+function badWritesShareOf({ writesRepeated = 0, writesUnpublished = 0, findings }: Spot): number {
+  return Math.min(
+    1,
+    (writesRepeated + writesUnpublished) / Math.max(1, ...findings.map(({ without }) => without.offered)),
+  );
 }
 
 /** Lost or repeated work and an outage that lasts each weigh this many times as much as work that fails. */
@@ -91,7 +95,7 @@ export function harmOf(spot: Spot): number {
   const slowRecovery = Math.min(1, (spot.recoversAfterMs ?? Infinity) / LASTING_MS);
   // A check reports lost data without a share.
   const lost = lostShareOf(spot) || Number(spot.loss !== null);
-  return shareOf(spot) + GRAVE * (lost + repeatedShareOf(spot) + slowRecovery);
+  return shareOf(spot) + GRAVE * (lost + badWritesShareOf(spot) + slowRecovery);
 }
 
 /** Whether a failure no longer spreads to some group, such as an endpoint that does not need the failed part. */

@@ -50,6 +50,8 @@ function listHarms(spot: Spot, baseline: Baseline, language: Language): Harm[] {
     loss,
     writesRepeated: count = 0,
     repeatedAt = [],
+    writesUnpublished = 0,
+    unpublishedAt = [],
     growingQueue,
     groups,
     outageMs,
@@ -63,6 +65,10 @@ function listHarms(spot: Spot, baseline: Baseline, language: Language): Harm[] {
     ...ofWork,
     loss !== null && { who: '', much: text('spots.figure.loss') },
     count > 0 && { who: repeatedAt.join(', '), much: text('spots.figure.repeated', { count }) },
+    writesUnpublished > 0 && {
+      who: unpublishedAt.join(', '),
+      much: text('spots.figure.unpublished', { count: writesUnpublished }),
+    },
     growingQueue !== null && { who: growingQueue, much: text('spots.figure.queue') },
   ].filter((harm) => harm !== false);
   if (harms.length > 0) return harms;

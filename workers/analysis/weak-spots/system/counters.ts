@@ -18,7 +18,8 @@ import type { PartClause } from './words.ts';
 
 /** A system in one trial: `before` the failure, `during` it, and `after` the repair if the harm has long outlasted that. */
 export type TrialState = {
-  readonly failure: Failure & Pick<Spot, 'loss' | 'repeatedAt' | 'growingQueue' | 'findings' | 'alone'>;
+  readonly failure: Failure &
+    Pick<Spot, 'loss' | 'repeatedAt' | 'unpublishedAt' | 'growingQueue' | 'findings' | 'alone'>;
   readonly before: Stretch;
   readonly during: Stretch;
   readonly after: Stretch | null;

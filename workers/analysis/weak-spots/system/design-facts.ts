@@ -102,6 +102,12 @@ function describePublishers({ failure, subject: { scenario, registry } }: TrialS
     .map(({ name: part }) => ({ kind: 'no-republish', key: 'reason.no-republish', part, label: 'lost' }));
 }
 
+function describeDualWrites({ failure: { unpublishedAt = [] }, parts }: TrialState): PartClause[] {
+  return parts
+    .filter(({ name, config }) => unpublishedAt.includes(name) && !config.outbox)
+    .map(({ name: part }) => ({ kind: 'dual-write', key: 'reason.dual-write', part, label: 'lost' }));
+}
+
 /** The other parts whose probes call the failed one. */
 function describeProbes({ failure, parts }: TrialState): PartClause[] {
   const callee = failure.parts.at(-1) ?? '';
@@ -119,7 +125,12 @@ function describeWarmUp({ failure, parts }: TrialState): PartClause[] {
   return warmUp > 0 ? [{ kind: 'warm-up', key: 'reason.warm-up', part: failure.target, slots }] : [];
 }
 
-export function listDesignFacts(state: TrialState): PartClause[] {
+export const listDesignFacts = (state: TrialState): PartClause[] => [
+  ...describeDualWrites(state),
+  ...describeTarget(state),
+];
+
+function describeTarget(state: TrialState): PartClause[] {
   const { kind, target } = state.failure;
   if (kind === 'region') return describePublishers(state);
   if (kind === 'part') return describeWarmUp(state);

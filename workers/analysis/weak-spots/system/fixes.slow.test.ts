@@ -315,6 +315,22 @@ describe('a fix', () => {
     expect(rejected.some(({ writesRepeated }) => writesRepeated! > 0)).toBe(true);
   });
 
+  test('for a dual write is an outbox', () => {
+    const { spot, fix } = search(
+      `parts:
+  users: { is: clients, rate: 10/s, calls: orders, writes: 100% }
+  orders: { is: service, workers: 16, steps: [db, { work: 400ms }, { publish: mq }] }
+  db: database
+  mq: rabbitmq
+  mailer: { is: service, consumes: mq }`,
+      'crash',
+    );
+    expect(spot('orders')).toMatchObject({ unpublishedAt: ['orders'], cause: { kind: 'dual-write' } });
+    const outbox = fix('orders').fixes.find(({ set }) => set.join() === 'orders.outbox=true');
+    expect(outbox).toMatchObject({ design: expect.stringContaining('outbox: true') });
+    expect(outbox).not.toHaveProperty('writesUnpublished');
+  });
+
   test('is not found for a primary that answers with errors', () => {
     const { fixes, rejected } = search(SHOP, 'errors').fix('db');
     expect([fixes, rejected.length > 0]).toEqual([[], true]);

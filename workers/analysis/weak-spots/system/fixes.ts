@@ -45,7 +45,7 @@ const HELPS = 0.7;
 /** A change that leaves at most this share needs no larger one. */
 const SUFFICES = 0.1;
 /** Checking a fix takes several times as long as trying it. A team gets a choice, and not one idea in several sizes. */
-const FIXES_MAX = { settings: 3, retries: 1, instances: 1, fact: 2 };
+const FIXES_MAX = { settings: 3, retries: 1, instances: 1, fact: 2, outbox: 1 };
 const COSTS = [
   ['note.loses', countLost],
   ['note.repeats', ({ writesRepeated = 0 }: Spot) => writesRepeated],
@@ -112,9 +112,12 @@ class Search {
   }
 }
 
-/** Whether a change cuts the harm clearly, ends all loss of work, or spares one group entirely. */
+/** Whether a change cuts the harm clearly, ends all loss of work or of messages, or spares one group entirely. */
 const helps = (before: Spot, after: Spot, harm = harmOf(after)): boolean =>
-  harm <= HELPS * harmOf(before) || (lostShareOf(before) > 0 && lostShareOf(after) === 0) || sparesGroup(before, after);
+  harm <= HELPS * harmOf(before) ||
+  (lostShareOf(before) > 0 && lostShareOf(after) === 0) ||
+  (Boolean(before.writesUnpublished) && !after.writesUnpublished) ||
+  sparesGroup(before, after);
 
 export function listSettings(remedies: readonly Remedy[]): (readonly [name: string, value: string])[] {
   return remedies.flatMap(({ set }) => Object.entries(set).map(([name, value]) => [name, String(value)] as const));
@@ -126,6 +129,7 @@ const changesFact = (remedies: readonly Remedy[]): boolean => remedies.some(({ i
 
 function categoryOf(remedies: readonly Remedy[]): keyof typeof FIXES_MAX {
   if (changesFact(remedies)) return 'fact';
+  if (remedies.every(({ title }) => title.key === 'fix.outbox')) return 'outbox';
   if (remedies.every(({ limitsRetries }) => limitsRetries)) return 'retries';
   return remedies.some(({ adds }) => adds) ? 'instances' : 'settings';
 }
@@ -210,6 +214,7 @@ function describeFix(remedies: readonly Remedy[], before: Spot, after: Spot): Om
     failedShare: after.failedShare,
     findings: after.findings,
     writesRepeated: after.writesRepeated ?? 0,
+    ...(after.writesUnpublished && { writesUnpublished: after.writesUnpublished }),
     recoversAfterMs: after.recoversAfterMs,
     lostShares: [lostShareOf(before), lostShareOf(after)],
   };
@@ -284,7 +289,9 @@ export class FixFinder {
     const nextSeedBefore = this.search([], spot.seed + 1);
     const nextSeedAfter = this.search(remedies, spot.seed + 1);
     const [was, is] = [nextSeedBefore, nextSeedAfter].map((search) => search?.try(spot, this.#isWorst(spot)));
-    const holds = nextSeedBefore && nextSeedAfter && was && is && helps(was, is) && !makesWorse(was, is);
+    // With another seed, a failure may find no request between its write and its publish.
+    const isMoot = categoryOf(remedies) === 'outbox' && !is?.writesUnpublished;
+    const holds = nextSeedBefore && nextSeedAfter && was && is && (isMoot || helps(was, is)) && !makesWorse(was, is);
     if (!holds || harmsHealthyRun(nextSeedBefore, nextSeedAfter)) return joinClauses([[{ key: 'objection.seed' }]]);
     // An instance on standby in one design may serve in another.
     const isHarmed = (failure: Failure, now: Spot | undefined) =>

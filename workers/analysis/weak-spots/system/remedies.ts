@@ -111,9 +111,15 @@ function listCallSites({ parts, written }: Design, callee: Part) {
     });
     if (!endpoints || is === 'clients') return [siteAt(name, {})];
     type Sites = ReturnType<typeof siteAt>[];
-    const sitesOf = ({ to, options, otherwise }: PartCall, prefix: string, optional = options['optional']): Sites => [
+    const sitesOf = (
+      { to, options, otherwise, undo }: PartCall,
+      prefix: string,
+      optional = options['optional'],
+    ): Sites => [
       ...(endOf(to).part === callee.name ? [siteAt(prefix, options, Boolean(otherwise ?? optional))] : []),
       ...(otherwise ? sitesOf(otherwise, `${prefix}.otherwise`, optional) : []),
+      // An undo cannot be made optional, and its failure fails no further request.
+      ...(undo ? sitesOf(undo, `${prefix}.undo`, true) : []),
     ];
     return endpoints.flatMap((endpoint) =>
       endpoint.steps.flatMap((step, at) => {
@@ -638,6 +644,10 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
     ],
     'a region is lost': [when(kind === 'region', failing), (part) => listForRegion(design, part, target)],
     'writes are made twice': [when(Boolean(spot.writesRepeated), failing), () => [listIdempotent(design, spot)]],
+    'writes are never published': [
+      named(...(spot.unpublishedAt ?? [])).slice(0, 1),
+      () => [[switchOn(named(...spot.unpublishedAt!), 'fix.outbox', { outbox: 'true' }, 'note.outbox')]],
+    ],
     'probes fail': [
       having('probe'),
       (part) => [
