@@ -29,8 +29,8 @@ const charged = step('service.answer', { node: 'pay' }, 'pay charges a card.', '
 const outOfStock = step(
   'service.refuse',
   { node: 'stock' },
-  'stock refuses an order that is paid already.',
-  'stock 拒绝了一个已经付过款的订单。',
+  'stock refuses the order, which is paid already.',
+  'stock 拒绝了这个已经付过款的订单。',
 );
 
 /** Steps that tell of one request. */
@@ -143,14 +143,15 @@ export const keySteps: FamilySteps = {
     },
     'system-saga': {
       answerAt: 'last-step',
-      stepsBefore: [
+      stepsBefore: ofRequest(
+        'users/50',
         charged,
         outOfStock,
-        step('service.undo'),
+        'service.undo',
         step('service.answer', { node: 'refund' }, 'refund pays the money back.', 'refund 把钱退了回去。'),
-        step('service.fail'),
-      ],
-      steps: [outOfStock, step('service.undo'), step('service.undo-failed'), step('service.fail')],
+        'service.fail',
+      ),
+      steps: ofRequest('users/50', charged, outOfStock, 'service.undo', 'service.undo-failed', 'service.fail'),
     },
     'system-cache-stampede': {
       answerAt: 'end',

@@ -13,7 +13,7 @@ export const stageViews: FamilyViews = {
     'system-grpc-one-pod': { kind: 'waterfall', id: 'slowest' },
     'system-connection-pool': { kind: 'waterfall', id: 'slowest' },
     'system-dual-write': { kind: 'network' },
-    'system-saga': { kind: 'waterfall', id: 'failed' },
+    'system-saga': { kind: 'network' },
     'system-raft-regions': { kind: 'network' },
   },
 };

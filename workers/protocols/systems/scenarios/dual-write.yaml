@@ -7,7 +7,7 @@ watch:
   en: 'orders stores each order, works on it for 300 ms, and then publishes it for shipping. At 3 s orders crashes, and is back 200 ms later.'
   zh: 'orders 先把订单写入数据库，处理 300 ms，再发消息通知 shipping 发货。3 s 时 orders 崩溃，200 ms 后恢复。'
 try:
-  en: 'Some orders are stored, but shipping never hears of them. If each message is stored with its order, in an outbox, does the crash still lose any?'
+  en: 'Some stored orders never reach shipping. If an outbox stores each message with its order, does the crash still lose any?'
   zh: '有些订单已经入库，shipping 却一直不知道。如果把消息和订单一起存进发件箱，崩溃还会丢消息吗？'
 suggestion:
   label: { en: 'Use an outbox', zh: '使用发件箱' }

@@ -11,7 +11,7 @@ try:
   zh: '每个失败的订单都退了款。如果 refund 崩溃，顾客还能拿回自己的钱吗？'
 suggestion:
   label: { en: 'Crash refund', zh: '让 refund 崩溃' }
-  at: 4s
+  at: 4850ms
   do: [{ crash: refund }]
   answer:
     en: 'No: {stepsNotUndone} customers have paid for nothing. A saga has no rollback. Its undo is one more call, and can fail like any other.'
@@ -28,4 +28,4 @@ parts:
   refund: { is: service, work: 20ms }
 links: { latency: 5ms }
 until: 9s
-opening: { time: 0s, speed: 0.1 }
+opening: { time: 4800ms, speed: 0.1 }
