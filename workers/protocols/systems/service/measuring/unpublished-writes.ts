@@ -130,7 +130,7 @@ const FATES = new Set<string>([...ARRIVALS, ...DROPS]);
 
 /** What a broker loses after it has taken it is counted in its own metrics. */
 function seeFate(writes: DualWrites, { process }: TapeEvent, note: string, args: NoteArgs): DualWrites {
-  const { node, origin = node, number, form } = args as Notes['broker.lose'];
+  const { node, origin = node, number, form } = args as Partial<Notes['broker.lose']>;
   const copy = `${process} ${origin} ${number}`;
   const key = tableGet(writes.copies, copy);
   if (key === undefined) return writes;
