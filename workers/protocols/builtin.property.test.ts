@@ -108,9 +108,9 @@ describe.each(testedScenarios.map((scenario) => [scenario.id, scenario] as const
   test('a view that is not shown is not read, and takes nothing from the others', () => {
     const { world, folds, worldView } = runs.kernel;
     const all = folds.chartReading(world, worldView);
-    const unread = { charts: [], chartLayers: [], tracks: [], activity: [], sums: [], messages: [], illustrations: [] };
+    const unread = { charts: [], chartLayers: [], tracks: [], activity: [], sums: [], messages: [], diagrams: [] };
     expect(folds.chartReading(world, worldView, world.time, undefined, [])).toEqual({ ...all, ...unread });
-    for (const part of ['charts', 'tracks', 'activity', 'messages', 'illustrations'] as const) {
+    for (const part of ['charts', 'tracks', 'activity', 'messages', 'diagrams'] as const) {
       expect(folds.chartReading(world, worldView, world.time, undefined, [part])[part]).toEqual(all[part]);
     }
   });

@@ -2,28 +2,22 @@ import type { ReactNode } from 'react';
 import type { BytesDiagram, DiagramNode, EncodedByte } from '../../../workers/core/model/presentation/diagram.ts';
 import { isWaiting, positionAt } from '../../../workers/core/model/packet.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { NothingYet } from '../shared/NothingYet.tsx';
-import type { StageViewProps } from '../shared/stage-view.ts';
-import { linkBetween, NodeShape, useNow, Wire, type Now } from './network.tsx';
-import { Label, Sheet, sizeFor, useDiagrams, useIsLow, type Size } from './Sheet.tsx';
+import { linkBetween, NodeShape, Wire } from './network.tsx';
+import { useNow } from './now.ts';
+import { hueOf, Label, Sheet, sizeFor, type DiagramProps, useIsLow, type Size } from './Sheet.tsx';
 
-const hues = ['k-blue', 'k-orange', 'k-teal'];
-const hueOf = (field: number | null): string => (field === null ? 'k-slate' : hues[field % hues.length]!);
 const lookOf = ({ field, isValue }: EncodedByte): string => `tile ${hueOf(field)} ${isValue ? 'is-solid' : 'is-pale'}`;
 
 /** The heights of a field, and of a node's name above its record. */
 const [FIELD, NAME] = [42, 58];
 
-type Props = { readonly diagram: BytesDiagram; readonly now: Now; readonly size: Size };
+type Props = { readonly diagram: BytesDiagram; readonly size: Size };
 type Format = BytesDiagram['formats'][number];
 
 /** A record at both ends, and its bytes: pale for names, solid for values. `id: sent` leaves out unused formats. */
-export function Bytes(props: StageViewProps): ReactNode {
-  const { session, view } = props;
-  const [diagram] = useDiagrams(props, 'bytes');
-  const now = useNow(session);
+export function Bytes(props: DiagramProps<BytesDiagram>): ReactNode {
+  const { diagram, view } = props;
   const isLow = useIsLow(props);
-  if (!diagram || !now) return <NothingYet session={session} view={view} />;
   const hasRecords = !isLow;
   const size = sizeFor(props, hasRecords ? undefined : 260);
   const width = size.isNarrow ? 180 : 280;
@@ -33,14 +27,13 @@ export function Bytes(props: StageViewProps): ReactNode {
   const height = (size.height - top - 4) / Math.max(isShort ? 3 : 1, formats.length);
   const [sender, receiver] = diagram.nodes;
   return (
-    <Sheet size={size}>
+    <Sheet {...size}>
       {hasRecords ? (
         <>
-          <Link diagram={diagram} now={now} size={size} margin={width + 30} />
-          <Record diagram={diagram} now={now} owner={sender} x={20} width={width} isKnown />
+          <Link diagram={diagram} size={size} margin={width + 30} />
+          <Record diagram={diagram} owner={sender} x={20} width={width} isKnown />
           <Record
             diagram={diagram}
-            now={now}
             owner={receiver}
             x={size.width - width - 20}
             width={width}
@@ -64,12 +57,12 @@ type RecordProps = Omit<Props, 'size'> & {
   readonly isKnown: boolean;
 };
 
-function Record({ diagram: { fields }, now, owner, x, width, isKnown }: RecordProps): ReactNode {
+function Record({ diagram: { fields }, owner, x, width, isKnown }: RecordProps): ReactNode {
   const half = width / 2;
   return (
     <>
       <rect className="card" x={x} y={32} width={width} height={NAME - 18 + FIELD * fields.length} rx={12} />
-      <NodeShape now={now} {...owner} x={x + half} y={32} width={Math.min(200, width - 24)} height={42} />
+      <NodeShape {...owner} x={x + half} y={32} width={Math.min(200, width - 24)} height={42} />
       {fields.map(({ name, value }, at) => {
         const y = NAME + 4 + FIELD * (at + 0.5);
         return (
@@ -87,7 +80,8 @@ function Record({ diagram: { fields }, now, owner, x, width, isKnown }: RecordPr
 }
 
 /** The link between the two records, and the bytes that travel on it. */
-function Link({ diagram, now, size, margin }: Props & { readonly margin: number }): ReactNode {
+function Link({ diagram, size, margin }: Props & { readonly margin: number }): ReactNode {
+  const now = useNow();
   const text = useText();
   const [{ node: from }, { node: to }] = diagram.nodes;
   const link = linkBetween(now, from, to);
@@ -104,7 +98,6 @@ function Link({ diagram, now, size, margin }: Props & { readonly margin: number 
     <>
       {link ? (
         <Wire
-          now={now}
           link={link}
           course={{ from, start: { x: start, y }, end: { x: end, y } }}
           look={`is-pipe is-wide${diagram.state === 'lost' ? ' is-lost' : ''}`}

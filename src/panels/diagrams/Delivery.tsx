@@ -4,14 +4,13 @@ import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import type { LinkAt } from '../../run/state/types.ts';
-import { textWidth } from '../../stage/layout/geometry.ts';
+import { textWidth, type Point } from '../../stage/layout/geometry.ts';
 import { classes } from '../../stage/scene/classes.ts';
-import { NothingYet } from '../shared/NothingYet.tsx';
-import type { StageViewProps } from '../shared/stage-view.ts';
 import { axisEnd } from './delay-terms.ts';
 import { layOut, type Box, type Layout } from './delivery-layout.ts';
-import { nameOf, NodeShape, Packets, useNow, Wire, type Now, type Point } from './network.tsx';
-import { Label, Sheet, sizeFor, useDiagrams, useIsLow, useWords } from './Sheet.tsx';
+import { nameOf, NodeShape, Packets, Wire } from './network.tsx';
+import { useNow } from './now.ts';
+import { Label, Sheet, sizeFor, type DiagramProps, useIsLow, useWords } from './Sheet.tsx';
 
 /** The heights of the title, and of the line below the network. */
 const [TITLE, FOOT] = [62, 40];
@@ -23,24 +22,22 @@ function waited({ wait }: DeliveryDiagram, time: number): number {
 }
 
 /** Each sender with its receivers, side by side. The mark names a sender, and dims the others. */
-export function Delivery(props: StageViewProps): ReactNode {
-  const { session, view } = props;
-  const all = useDiagrams(props, 'delivery');
-  const now = useNow(session);
+export function Delivery(props: DiagramProps<DeliveryDiagram>): ReactNode {
+  const { diagrams: all, view } = props;
+  const now = useNow();
   const isLow = useIsLow(props);
-  if (all.length === 0 || !now) return <NothingYet session={session} view={view} />;
   const size = sizeFor(props, isLow ? 320 : undefined);
   const isMarked = ({ nodes }: DeliveryDiagram) => nodes[0]!.node === view.mark;
   const diagrams = size.isNarrow && all.some(isMarked) ? all.filter(isMarked) : all;
   const width = size.width / diagrams.length;
   const longest = axisEnd(Math.max(...diagrams.map((diagram) => waited(diagram, now.time))));
   return (
-    <Sheet size={size}>
+    <Sheet {...size}>
       {diagrams.map((diagram, at) => (
         <g key={at} transform={`translate(${at * width})`}>
           {at > 0 ? <path className="divider" d={`M0 24V${size.height - 24}`} /> : null}
           <g className={diagrams.some(isMarked) && !isMarked(diagram) ? 'is-dim' : undefined}>
-            <Group diagram={diagram} now={now} width={width} height={size.height} longest={longest} />
+            <Group diagram={diagram} width={width} height={size.height} longest={longest} />
           </g>
         </g>
       ))}
@@ -48,7 +45,7 @@ export function Delivery(props: StageViewProps): ReactNode {
   );
 }
 
-type Props = { readonly diagram: DeliveryDiagram; readonly now: Now };
+type Props = { readonly diagram: DeliveryDiagram };
 type GroupProps = Props & { readonly width: number; readonly height: number; readonly longest: number };
 
 /** A link is as bad as its worst copy. */
@@ -59,8 +56,9 @@ function lookOf({ copies }: DeliveryDiagram, { spec: { ends } }: LinkAt): string
   return own.some(({ state }) => state === 'wasted') ? 'is-wasted' : 'is-used';
 }
 
-function Group({ diagram, now, width, height, longest }: GroupProps): ReactNode {
-  const [text, words] = [useText(), useWords(now.session)];
+function Group({ diagram, width, height, longest }: GroupProps): ReactNode {
+  const now = useNow();
+  const [text, words] = [useText(), useWords()];
   const { nodes, sum, wait } = diagram;
   const find = (id: string) => nodes.find(({ node }) => node === id);
   const links = now.frame.links.filter(({ spec }) => spec.ends.every(find));
@@ -80,17 +78,15 @@ function Group({ diagram, now, width, height, longest }: GroupProps): ReactNode 
       {links.map((link) => (
         <Wire
           key={link.spec.id}
-          now={now}
           link={link}
           course={layout.courseOf(link.spec)}
           look={diagram.outgoing ? '' : lookOf(diagram, link)}
         />
       ))}
-      {layout.isAcross ? <Queues diagram={diagram} now={now} links={links} layout={layout} /> : null}
+      {layout.isAcross ? <Queues diagram={diagram} links={links} layout={layout} /> : null}
       {links.map((link) => (
         <Packets
           key={link.spec.id}
-          now={now}
           link={link}
           course={layout.courseOf(link.spec)}
           side={width < 300 ? 24 : 34}
@@ -98,16 +94,10 @@ function Group({ diagram, now, width, height, longest }: GroupProps): ReactNode 
         />
       ))}
       {nodes.map((each) => (
-        <Member key={each.node} member={each} now={now} layout={layout} width={width} />
+        <Member key={each.node} member={each} layout={layout} width={width} />
       ))}
       {wait ? (
-        <Wait
-          diagram={diagram}
-          now={now}
-          width={layout.isAcross ? width / 2.5 : width}
-          height={height}
-          longest={longest}
-        />
+        <Wait diagram={diagram} width={layout.isAcross ? width / 2.5 : width} height={height} longest={longest} />
       ) : null}
       {sum && !wait ? (
         <Label className="term k-orange" x={width / 2} y={height - 26} size={26} room={width - 12} text={words(sum)} />
@@ -118,13 +108,12 @@ function Group({ diagram, now, width, height, longest }: GroupProps): ReactNode 
 
 type MemberProps = {
   readonly member: DeliveryNode;
-  readonly now: Now;
   readonly layout: Layout;
   readonly width: number;
 };
 
-function Member({ member: { node, role, has, says, queue }, now, layout, width }: MemberProps): ReactNode {
-  const [text, words] = [useText(), useWords(now.session)];
+function Member({ member: { node, role, has, says, queue }, layout, width }: MemberProps): ReactNode {
+  const [text, words] = [useText(), useWords()];
   const box = layout.boxOf(node);
   const [below, after] = [box.y + box.height / 2 + 18, box.x + box.width / 2 + 8];
   const fits = textWidth(says ? words(says) : '', 20, true) < width - after;
@@ -135,7 +124,7 @@ function Member({ member: { node, role, has, says, queue }, now, layout, width }
   const place = { x, y: isBeside ? box.y : below, room: isBeside || isAside ? width - x - 4 : 1.5 * box.width };
   return (
     <>
-      <NodeShape now={now} node={node} role={role} isLit={has} {...box} />
+      <NodeShape node={node} role={role} isRound={!role} className={classes({ 'is-lit k-blue': has })} {...box} />
       {says ? (
         <Label
           className={classes('halo', { 'term k-blue': has || role !== undefined, start: isBeside || isAside })}
@@ -159,7 +148,8 @@ function Member({ member: { node, role, has, says, queue }, now, layout, width }
 }
 
 /** How long the sender has stood still for its latest message. */
-function Wait({ diagram, now, width, height, longest }: GroupProps): ReactNode {
+function Wait({ diagram, width, height, longest }: GroupProps): ReactNode {
+  const now = useNow();
   const text = useText();
   const time = waited(diagram, now.time);
   const hasGoneOn = diagram.wait?.until === diagram.wait?.from;
@@ -169,7 +159,7 @@ function Wait({ diagram, now, width, height, longest }: GroupProps): ReactNode {
   return (
     <g className={hasGoneOn ? 'k-blue' : 'k-orange'}>
       <Label className="term" x={width / 2} y={height - 40} size={24} room={width - 12} text={says} />
-      <rect className="track" x={(width - length) / 2} y={height - 22} width={length} height={14} rx={7} />
+      <rect className="groove" x={(width - length) / 2} y={height - 22} width={length} height={14} rx={7} />
       <rect
         className="filled"
         x={(width - length) / 2}

@@ -58,7 +58,7 @@ export function Layers(props: StageViewProps): ReactNode {
   const trailer = bytes.length - end;
   const xOf = (at: number): number => left + at * pitch;
   return (
-    <Sheet size={size}>
+    <Sheet {...size}>
       {content.length > 0 ? <Content layers={content} bytes={bytes} size={size} below={[xOf(count), right]} /> : null}
       {parts.toReversed().map((added, row) => (
         <g key={row} transform={`translate(0 ${CONTENT + (row + 0.5) * line})`}>

@@ -1,36 +1,29 @@
-/** What all diagrams share: their data, their size, and their words. */
-import type { ReactNode, SVGProps } from 'react';
-import type { Diagram } from '../../../workers/core/model/presentation/diagram.ts';
-import type { Illustration } from '../../../workers/core/model/presentation/illustration.ts';
+/** What all diagrams share: their size, their words and their shapes. Lengths are in the units of the sheet, which is scaled as a whole. */
+import { use, type ReactNode, type SVGProps } from 'react';
 import type { TextRef } from '../../../workers/core/model/presentation/view.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
+import { NamesContext } from '../../base/i18n/names.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { useMeasures } from '../../run/state/measures.ts';
 import { useRuns } from '../../run/state/runs.ts';
-import { sessionNames } from '../../run/state/session-names.ts';
-import type { Session } from '../../run/state/types.ts';
-import { textWidth } from '../../stage/layout/geometry.ts';
+import { textWidth, type Point, type Size as Extent } from '../../stage/layout/geometry.ts';
+import { classes } from '../../stage/scene/classes.ts';
 import { FittedText } from '../shared/FittedText.tsx';
 import type { StageViewProps } from '../shared/stage-view.ts';
 import './diagrams.css';
 
-type Kind = Diagram['kind'];
+/** `diagram` is the first of `diagrams`. */
+export type DiagramProps<Shown> = StageViewProps & { readonly diagram: Shown; readonly diagrams: readonly Shown[] };
 
-/** The run's diagrams of one kind: all, or those with the node that the view's `id` names. */
-export function useDiagrams<Of extends Kind>({ session, view }: StageViewProps, kind: Of) {
-  const isOfKind = (diagram: Illustration): diagram is Extract<Diagram, { kind: Of }> => diagram.kind === kind;
-  const { nodes: order } = session.store.getState().info.scenario.topology;
-  const placeOf = ({ nodes }: Diagram) => order.findIndex(({ id }) => id === nodes[0]?.node);
-  const all = (useMeasures(session, 'illustrations')?.illustrations ?? [])
-    .filter(isOfKind)
-    .sort((a, b) => placeOf(a) - placeOf(b));
-  const named = all.filter(({ nodes }) => nodes.some(({ node }) => node === view.id));
-  return named.length > 0 ? named : all;
-}
+const HUES = ['k-blue', 'k-orange', 'k-teal', 'k-violet'];
+const WIDTH_MAX = 1600;
 
-export function useWords(session: Session): (words: TextRef) => string {
-  const text = useText();
-  return ({ key, args }) => text(runtimeKey(key), args, sessionNames(session));
+/** The class that colours the thing at this place. The first three hues are those of the sliders. */
+export const hueOf = (place: number | null): string => (place === null ? 'k-slate' : HUES[place % HUES.length]!);
+
+/** Translates a protocol's text, with the names of the nodes. */
+export function useWords(): (words: TextRef) => string {
+  const [text, names] = [useText(), use(NamesContext)];
+  return ({ key, args }) => text(runtimeKey(key), args, names);
 }
 
 /** In the units of a diagram, in which its smallest words are 20 high. */
@@ -55,10 +48,17 @@ export function sizeFor({ width, height }: StageViewProps, least = 440): Size {
   };
 }
 
-export function Sheet({ size, children }: { readonly size: Size; readonly children: ReactNode }): ReactNode {
-  const top = size.isNarrow ? CORNER : 0;
+/** For a diagram whose content sets its height: the width with which it fills its room, but at least `least`. */
+export function widthWithin(room: Extent, height: number, least: number): number {
+  return Math.max(least, Math.min(WIDTH_MAX, (height * room.width) / room.height));
+}
+
+type SheetProps = Extent & { readonly isNarrow?: boolean; readonly children: ReactNode };
+
+export function Sheet({ width, height, isNarrow = false, children }: SheetProps): ReactNode {
+  const top = isNarrow ? CORNER : 0;
   return (
-    <svg className="diagram" viewBox={`0 ${-top} ${size.width} ${size.height + top}`}>
+    <svg className="diagram" viewBox={`0 ${-top} ${width} ${height + top}`}>
       {children}
     </svg>
   );
@@ -94,16 +94,33 @@ export function Formula({ terms, x, y, size, room }: FormulaProps): ReactNode {
   );
 }
 
-export function Cross({
-  x,
-  y,
-  arm = 10,
-}: {
-  readonly x: number;
-  readonly y: number;
-  readonly arm?: number;
-}): ReactNode {
+type CardProps = Partial<Point> & Extent & { readonly className?: string };
+
+/** A rounded rectangle around a point. */
+export function Card({ x = 0, y = 0, width, height, className = 'card' }: CardProps): ReactNode {
+  const rx = Math.min(12, height / 6);
+  return <rect className={className} x={x - width / 2} y={y - height / 2} width={width} height={height} rx={rx} />;
+}
+
+export function Cross({ x, y, arm = 10 }: Point & { readonly arm?: number }): ReactNode {
   return (
     <path className="cross" d={`M${x - arm} ${y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`} />
   );
+}
+
+type MovingProps = Point & { readonly className?: string; readonly children: ReactNode };
+
+/** A group that glides to its new place. */
+export function Moving({ x, y, className = '', children }: MovingProps): ReactNode {
+  return (
+    <g className={classes('gliding', className)} style={{ transform: `translate(${x}px, ${y}px)` }}>
+      {children}
+    </g>
+  );
+}
+
+/** A curve that leaves and arrives horizontally. */
+export function branchPath(from: Point, to: Point): string {
+  const middle = (from.x + to.x) / 2;
+  return `M${from.x} ${from.y}C${middle} ${from.y} ${middle} ${to.y} ${to.x} ${to.y}`;
 }

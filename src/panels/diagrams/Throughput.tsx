@@ -4,29 +4,25 @@ import { SECOND } from '../../../workers/core/model/time.ts';
 import { formatCount, formatDuration, formatNumber } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { classes } from '../../stage/scene/classes.ts';
-import { NothingYet } from '../shared/NothingYet.tsx';
-import type { StageViewProps } from '../shared/stage-view.ts';
 import { formatSize } from './delay-terms.ts';
 import type { Box } from './delivery-layout.ts';
-import { linkBetween, NodeShape, Packets, useNow, Wire, type Now } from './network.tsx';
-import { Cross, Formula, Label, Sheet, sizeFor, useDiagrams, useWords, type Term } from './Sheet.tsx';
+import { linkBetween, NodeShape, Packets, Wire } from './network.tsx';
+import { useNow } from './now.ts';
+import { Cross, Formula, Label, Sheet, sizeFor, type DiagramProps, useWords, type Term } from './Sheet.tsx';
 
 /** A tile for each message, and the two fractions that count them. The mark names one of these, and dims the other. */
-export function Throughput(props: StageViewProps): ReactNode {
-  const { session, view } = props;
-  const diagrams = useDiagrams(props, 'throughput');
-  const now = useNow(session);
-  if (diagrams.length === 0 || !now) return <NothingYet session={session} view={view} />;
+export function Throughput(props: DiagramProps<ThroughputDiagram>): ReactNode {
+  const { diagrams, view } = props;
   const size = sizeFor(props);
   const [columns, rows] = size.isNarrow ? [1, diagrams.length] : [diagrams.length, 1];
   const whole = { ...size, height: Math.max(size.height, 340 * rows) };
   const [width, height] = [whole.width / columns, whole.height / rows];
   return (
-    <Sheet size={whole}>
+    <Sheet {...whole}>
       {diagrams.map((diagram, at) => (
         <g key={at} transform={`translate(${(at % columns) * width} ${(at % rows) * height})`}>
           {at > 0 ? <path className="divider" d={rows > 1 ? `M24 0H${width - 24}` : `M0 24V${height - 24}`} /> : null}
-          <Panel diagram={diagram} now={now} width={width} height={height} mark={view.mark} />
+          <Panel diagram={diagram} width={width} height={height} mark={view.mark} />
         </g>
       ))}
     </Sheet>
@@ -35,14 +31,14 @@ export function Throughput(props: StageViewProps): ReactNode {
 
 type Props = {
   readonly diagram: ThroughputDiagram;
-  readonly now: Now;
   readonly width: number;
   readonly height: number;
   readonly mark: unknown;
 };
 
-function Panel({ diagram, now, width, height, mark }: Props): ReactNode {
-  const [text, words] = [useText(), useWords(now.session)];
+function Panel({ diagram, width, height, mark }: Props): ReactNode {
+  const now = useNow();
+  const [text, words] = [useText(), useWords()];
   const [sender, receiver] = diagram.nodes;
   const link = linkBetween(now, sender.node, receiver.node);
   const margin = Math.max(20, (width - 900) / 2);
@@ -59,10 +55,10 @@ function Panel({ diagram, now, width, height, mark }: Props): ReactNode {
   return (
     <>
       <Formula terms={title} x={width / 2} y={y / 2 - 14} size={28} room={width - 12} />
-      {link ? <Wire now={now} link={link} course={course} /> : null}
-      {link ? <Packets now={now} link={link} course={course} /> : null}
-      <NodeShape now={now} {...sender} x={margin + 80} y={y} width={160} height={line + 2} />
-      <NodeShape now={now} {...receiver} x={width - margin - 80} y={y} width={160} height={line + 2} />
+      {link ? <Wire link={link} course={course} /> : null}
+      {link ? <Packets link={link} course={course} /> : null}
+      <NodeShape {...sender} x={margin + 80} y={y} width={160} height={line + 2} />
+      <NodeShape {...receiver} x={width - margin - 80} y={y} width={160} height={line + 2} />
       <Tiles
         messages={diagram.messages}
         x={margin}

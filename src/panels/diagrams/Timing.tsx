@@ -6,10 +6,10 @@ import { textWidth } from '../../stage/layout/geometry.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { sumOf } from '../delays/DelayParts.tsx';
 import { NothingYet } from '../shared/NothingYet.tsx';
-import type { StageViewProps } from '../shared/stage-view.ts';
 import { axisEnd, delayTerms } from './delay-terms.ts';
-import { linkBetween, NodeShape, useNow, Wire, type Now } from './network.tsx';
-import { Cross, Formula, Label, Sheet, sizeFor, useDiagrams, useWords, type Size, type Term } from './Sheet.tsx';
+import { linkBetween, NodeShape, Wire } from './network.tsx';
+import { useNow } from './now.ts';
+import { Cross, Formula, Label, Sheet, sizeFor, type DiagramProps, useWords, type Size, type Term } from './Sheet.tsx';
 
 /** The distance between two bars of delays. */
 const BAR = 46;
@@ -17,16 +17,14 @@ const BAR = 46;
 type Scales = { readonly x: (time: number) => number; readonly y: (node: string) => number };
 
 /** Time runs to the right, and a packet is a band from its first bit to its last. */
-export function Timing(props: StageViewProps): ReactNode {
-  const { session, view } = props;
-  const [diagram] = useDiagrams(props, 'timing');
-  const now = useNow(session);
-  const nodes = diagram?.nodes.filter(({ node }) => view.nodes?.includes(node) ?? true) ?? [];
-  if (!diagram || !now || nodes.length < 2) return <NothingYet session={session} view={view} />;
-  return <Drawing diagram={{ ...diagram, nodes }} now={now} size={sizeFor(props)} />;
+export function Timing(props: DiagramProps<TimingDiagram>): ReactNode {
+  const { session, diagram, view } = props;
+  const nodes = diagram.nodes.filter(({ node }) => view.nodes?.includes(node) ?? true);
+  if (nodes.length < 2) return <NothingYet session={session} view={view} />;
+  return <Drawing diagram={{ ...diagram, nodes }} size={sizeFor(props)} />;
 }
 
-type Props = { readonly diagram: TimingDiagram; readonly now: Now; readonly size: Size };
+type Props = { readonly diagram: TimingDiagram; readonly size: Size };
 
 /** The width of the nodes, and the edges of the plot. */
 function marginsOf({ nodes, delays }: TimingDiagram, size: Size, bars: number) {
@@ -37,7 +35,8 @@ function marginsOf({ nodes, delays }: TimingDiagram, size: Size, bars: number) {
   return { box, left, right, top, bottom };
 }
 
-function Drawing({ diagram, now, size }: Props): ReactNode {
+function Drawing({ diagram, size }: Props): ReactNode {
+  const now = useNow();
   const clip = useId();
   const { nodes, from, delays } = diagram;
   const rowOf = (id: string): number => nodes.findIndex(({ node }) => node === id);
@@ -57,7 +56,7 @@ function Drawing({ diagram, now, size }: Props): ReactNode {
   const playhead = Math.min(size.width, scales.x(now.time));
   const isLast = (one: Crossing) => crossings.findLast(({ link }) => link === one.link) === one;
   return (
-    <Sheet size={size}>
+    <Sheet {...size}>
       {delays ? <DelayFormula delay={delay} size={size} /> : null}
       {nodes.map(({ node }) => (
         <path key={node} className="lifeline" d={`M${left - 14} ${scales.y(node)}H${size.width - 20}`} />
@@ -90,9 +89,9 @@ function Drawing({ diagram, now, size }: Props): ReactNode {
           text={formatMoment(now.time)}
         />
       )}
-      <Path diagram={diagram} now={now} x={20 + box / 2} width={box} height={Math.min(54, pitch - 28)} y={scales.y} />
+      <Path diagram={diagram} x={20 + box / 2} width={box} height={Math.min(54, pitch - 28)} y={scales.y} />
       {delay?.links === 1 && crossings.length === 1 ? <Parts crossing={crossings[0]!} size={size} {...scales} /> : null}
-      <Waits diagram={diagram} now={now} top={top} {...scales} />
+      <Waits diagram={diagram} top={top} {...scales} />
       {[earlier, delay].flatMap((each, at) => {
         const y = size.height - 16 - BAR * (1.5 - at);
         return each ? (
@@ -220,11 +219,12 @@ function Parts({
   );
 }
 
-type PathProps = Pick<Props, 'diagram' | 'now'> &
+type PathProps = Pick<Props, 'diagram'> &
   Pick<Scales, 'y'> & { readonly x: number; readonly width: number; readonly height: number };
 
 /** The nodes, and between them the links, with the stretch that each packet takes now. */
-function Path({ diagram: { nodes, crossings }, now, x, y, width, height }: PathProps): ReactNode {
+function Path({ diagram: { nodes, crossings }, x, y, width, height }: PathProps): ReactNode {
+  const now = useNow();
   const pipes = nodes.slice(1).map(({ node: to }, at) => {
     const from = nodes[at]!.node;
     const link = linkBetween(now, from, to);
@@ -235,7 +235,7 @@ function Path({ diagram: { nodes, crossings }, now, x, y, width, height }: PathP
     );
     return (
       <g key={to}>
-        {link ? <Wire now={now} link={link} course={course} look="is-pipe" /> : null}
+        {link ? <Wire link={link} course={course} look="is-pipe" /> : null}
         {flying.map(({ packet, from: sender, leaves, transmission, propagation }) => {
           const partOf = (left: number) => Math.min(1, Math.max(0, (now.time - left) / Math.max(1, propagation)));
           const [head, tail] = [partOf(leaves), partOf(leaves + transmission)];
@@ -258,20 +258,15 @@ function Path({ diagram: { nodes, crossings }, now, x, y, width, height }: PathP
     <>
       {pipes}
       {nodes.map(({ node, role }) => (
-        <NodeShape key={node} now={now} node={node} role={role} x={x} y={y(node)} width={width} height={height} />
+        <NodeShape key={node} node={node} role={role} x={x} y={y(node)} width={width} height={height} />
       ))}
     </>
   );
 }
 
-function Waits({
-  diagram,
-  now,
-  top,
-  x,
-  y,
-}: Pick<Props, 'diagram' | 'now'> & Scales & { readonly top: number }): ReactNode {
-  const words = useWords(now.session);
+function Waits({ diagram, top, x, y }: Pick<Props, 'diagram'> & Scales & { readonly top: number }): ReactNode {
+  const now = useNow();
+  const words = useWords();
   return diagram.waits?.map(({ node, from, until, text }) => {
     const [start, end] = [x(Math.max(from, diagram.from)), x(Math.min(until ?? Infinity, now.time))];
     const side = y(node) === top ? -1 : 1;

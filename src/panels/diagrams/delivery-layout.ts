@@ -1,7 +1,8 @@
 /** Places the nodes of a delivery diagram in layers, by their distance from the sender. */
 import type { DeliveryDiagram } from '../../../workers/core/model/presentation/diagram.ts';
 import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
-import type { Course, Point } from './network.tsx';
+import type { Point } from '../../stage/layout/geometry.ts';
+import type { Course } from './network.tsx';
 
 export type Box = Point & { readonly width: number; readonly height: number };
 

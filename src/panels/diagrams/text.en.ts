@@ -1,4 +1,4 @@
-/** The diagrams of message passing. */
+/** The textbook diagrams. */
 export const texts = {
   'diagrams.crash': 'Crash {name}',
   'diagrams.restart': 'Restart {name}',
@@ -33,4 +33,12 @@ export const texts = {
   'diagrams.pending': '{count} under way, not yet counted',
   'diagrams.whole': 'in one piece',
   'diagrams.packets': '{count} packets',
+  'diagrams.order': 'Order',
+  'diagrams.requests': '{count} queued',
+  'diagrams.map': '{node}’s map',
+  'diagrams.outdated': 'outdated',
+  'diagrams.route': 'to {to}: via {via}, {cost}',
+  'diagrams.direct-route': 'to {to}: direct, {cost}',
+  'diagrams.no-route': 'to {to}: no route',
+  'diagrams.old-route': 'to {to}: still via {via}',
 } as const;

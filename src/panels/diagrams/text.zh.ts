@@ -1,4 +1,4 @@
-/** 消息传递的示意图。 */
+/** 教科书式的示意图。 */
 export const texts = {
   'diagrams.crash': '让 {name} 崩溃',
   'diagrams.restart': '重启 {name}',
@@ -31,4 +31,12 @@ export const texts = {
   'diagrams.pending': '{count} 条在途，暂不计入',
   'diagrams.whole': '不分组',
   'diagrams.packets': '{count} 个分组',
+  'diagrams.order': '顺序',
+  'diagrams.requests': '{count} 个排队',
+  'diagrams.map': '{node} 的拓扑图',
+  'diagrams.outdated': '已过时',
+  'diagrams.route': '到 {to}：经 {via}，{cost}',
+  'diagrams.direct-route': '到 {to}：直达，{cost}',
+  'diagrams.no-route': '到 {to}：没有路由',
+  'diagrams.old-route': '到 {to}：仍然经 {via}',
 } as const;

@@ -13,7 +13,7 @@ type Kind = {
   readonly isTall?: true;
 };
 
-const Illustrated = lazyComponent(() => import('../illustrations/Illustrated.tsx'), 'Illustrated');
+const Diagram = lazyComponent(() => import('../diagrams/DiagramView.tsx'), 'DiagramView');
 
 /** The text `stage-view.KIND` names each. */
 export const kinds: Record<StageViewKind, Kind | null> = {
@@ -26,10 +26,10 @@ export const kinds: Record<StageViewKind, Kind | null> = {
   logs: { Body: lazyComponent(() => import('../logs/StageLogs.tsx'), 'StageLogs'), isGeneral: true },
   sequence: { Body: lazyComponent(() => import('./Sequence.tsx'), 'Sequence') },
   ring: { Body: lazyComponent(() => import('./Tables.tsx'), 'NodePanels') },
-  majorities: { Body: Illustrated, isGeneral: true, isTall: true },
-  turns: { Body: Illustrated, isGeneral: true, isTall: true },
-  maps: { Body: Illustrated, isGeneral: true, isTall: true },
-  queues: { Body: Illustrated, isGeneral: true, isTall: true },
+  majorities: { Body: Diagram, isGeneral: true, isTall: true },
+  turns: { Body: Diagram, isGeneral: true, isTall: true },
+  maps: { Body: Diagram, isGeneral: true, isTall: true },
+  queues: { Body: Diagram, isGeneral: true, isTall: true },
   pseudocode: { Body: lazyComponent(() => import('../pseudocode/StageCode.tsx'), 'StageCode'), isGeneral: true },
   table: { Body: lazyComponent(() => import('./Tables.tsx'), 'NodePanels') },
   steps: { Body: lazyComponent(() => import('./Tables.tsx'), 'StepTable'), isGeneral: true },
@@ -38,18 +38,10 @@ export const kinds: Record<StageViewKind, Kind | null> = {
   chart: { Body: lazyComponent(() => import('./StageCharts.tsx'), 'StageChart'), isWide: true },
   window: { Body: lazyComponent(() => import('./StageCharts.tsx'), 'StageWindow'), isWide: true },
   delays: { Body: lazyComponent(() => import('./StageCharts.tsx'), 'StageDelays') },
-  timing: { Body: lazyComponent(() => import('../diagrams/Timing.tsx'), 'Timing'), isWide: true, isGeneral: true },
-  delivery: {
-    Body: lazyComponent(() => import('../diagrams/Delivery.tsx'), 'Delivery'),
-    isWide: true,
-    isGeneral: true,
-  },
-  bytes: { Body: lazyComponent(() => import('../diagrams/Bytes.tsx'), 'Bytes'), isWide: true, isGeneral: true },
-  throughput: {
-    Body: lazyComponent(() => import('../diagrams/Throughput.tsx'), 'Throughput'),
-    isWide: true,
-    isGeneral: true,
-  },
+  timing: { Body: Diagram, isWide: true, isGeneral: true },
+  delivery: { Body: Diagram, isWide: true, isGeneral: true },
+  bytes: { Body: Diagram, isWide: true, isGeneral: true },
+  throughput: { Body: Diagram, isWide: true, isGeneral: true },
   layers: { Body: lazyComponent(() => import('../diagrams/Layers.tsx'), 'Layers'), isWide: true, isGeneral: true },
   waterfall: { Body: lazyComponent(() => import('./StageWaterfall.tsx'), 'StageWaterfall'), isWide: true },
 };

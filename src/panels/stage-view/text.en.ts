@@ -37,12 +37,4 @@ export const texts = {
   'stage-view.up': 'restarts',
   'stage-view.paused': 'paused',
   'stage-view.resumed': 'resumes',
-  'illustration.order': 'Order',
-  'illustration.queued': '{count} queued',
-  'illustration.map': '{node}’s map',
-  'illustration.outdated': 'outdated',
-  'illustration.route': 'to {to}: via {via}, {cost}',
-  'illustration.direct-route': 'to {to}: direct, {cost}',
-  'illustration.no-route': 'to {to}: no route',
-  'illustration.old-route': 'to {to}: still via {via}',
 } as const;

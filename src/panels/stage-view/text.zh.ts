@@ -37,12 +37,4 @@ export const texts = {
   'stage-view.up': '重启',
   'stage-view.paused': '暂停',
   'stage-view.resumed': '恢复',
-  'illustration.order': '顺序',
-  'illustration.queued': '{count} 个排队',
-  'illustration.map': '{node} 的拓扑图',
-  'illustration.outdated': '已过时',
-  'illustration.route': '到 {to}：经 {via}，{cost}',
-  'illustration.direct-route': '到 {to}：直达，{cost}',
-  'illustration.no-route': '到 {to}：没有路由',
-  'illustration.old-route': '到 {to}：仍然经 {via}',
 } as const;

@@ -358,7 +358,7 @@ export class Folds {
       loads: readings.flatMap(({ loads = [] }) => loads),
       streams: this.charts.flatMap(({ streams }) => streams?.(worldView) ?? []),
       messages: readings.flatMap(({ messages = [] }) => messages),
-      illustrations: readings.flatMap(({ illustrations = [] }) => illustrations),
+      diagrams: readings.flatMap(({ diagrams = [] }) => diagrams),
       waterfalls: readings.flatMap(({ waterfalls = [] }) => waterfalls),
       ...readings.flatMap(({ delays }) => (delays ? [{ delays }] : []))[0],
       ...readings.flatMap(({ route }) => (route ? [{ route }] : []))[0],

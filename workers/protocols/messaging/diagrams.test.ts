@@ -23,12 +23,11 @@ function read<Kind extends Diagram['kind']>(
     registry,
   );
   const done = run(scenario, until, interventions);
-  const { illustrations = [] } = done.kernel.folds.chartReading(done.kernel.world, done.kernel.worldView, until);
-  // The kernel lists the last cluster first.
+  const { diagrams = [] } = done.kernel.folds.chartReading(done.kernel.world, done.kernel.worldView, until);
   return {
     done,
     // The kernel lists the last cluster first.
-    diagrams: illustrations.toReversed().filter((each): each is Extract<Diagram, { kind: Kind }> => each.kind === kind),
+    diagrams: diagrams.toReversed().filter((each): each is Extract<Diagram, { kind: Kind }> => each.kind === kind),
   };
 }
 

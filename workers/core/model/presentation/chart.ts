@@ -8,7 +8,7 @@ import type { Nanoseconds } from '../time.ts';
 import type { AccountReading } from '../work/reading.ts';
 import type { LinkId, NodeId } from '../topology.ts';
 import type { TextRef } from './view.ts';
-import type { Illustration } from './illustration.ts';
+import type { Diagram } from './diagram.ts';
 import type { MessageRow } from './messages.ts';
 
 /** The unit of a chart's values: a count, virtual time (ns), a rate per second, or a fraction (0 to 1). */
@@ -329,7 +329,7 @@ export type ChartReading = {
   readonly tracks?: readonly Track[];
   readonly delays?: Delays;
   readonly messages?: readonly MessageRow[];
-  readonly illustrations?: readonly Illustration[];
+  readonly diagrams?: readonly Diagram[];
   readonly waterfalls?: readonly Waterfall[];
   /** Link loads, which are drawn as the width of each link. */
   readonly loads?: readonly LinkLoad[];
@@ -342,7 +342,7 @@ export type ChartReading = {
  * The fields of a reading that hold thousands of chart points. Receiving one such field from the worker blocks the page
  * for milliseconds, so the page asks only for those that it shows.
  */
-export const LARGE_PARTS = ['charts', 'tracks', 'activity', 'messages', 'illustrations'] as const;
+export const LARGE_PARTS = ['charts', 'tracks', 'activity', 'messages', 'diagrams'] as const;
 export type LargePart = (typeof LARGE_PARTS)[number];
 
 /**

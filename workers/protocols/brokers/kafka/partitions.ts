@@ -1,9 +1,9 @@
 /** A row for each partition, with the hash that placed the latest record, and the consumers that read it. */
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { QueueItem, QueueRow, Queues } from '../../../core/model/presentation/illustration.ts';
+import type { QueueItem, QueueRow, QueuesDiagram } from '../../../core/model/presentation/diagram.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { DRAWN_MAX, drawnNode } from '../../shared/charts/illustrations.ts';
+import { DRAWN_MAX } from '../../shared/charts/diagrams.ts';
 import { configOf } from '../../shared/folds/access.ts';
 import { eachNote } from '../../shared/folds/notes.ts';
 import { consumersOf, partitionLogs } from './charts.ts';
@@ -41,7 +41,7 @@ function recordsOf(name: string, log: Log, positions: readonly number[]): readon
   );
 }
 
-function illustrate(latest: Latest, worldView: WorldView): Queues {
+function diagramOf(latest: Latest, worldView: WorldView): QueuesDiagram {
   const logs = partitionLogs(worldView);
   const topicOf = (name: string): string => name.slice(0, name.lastIndexOf('-'));
   const hasOneTopic = new Set(logs.map(({ name }) => topicOf(name))).size === 1;
@@ -60,10 +60,10 @@ function illustrate(latest: Latest, worldView: WorldView): Queues {
       items,
       kept: 'newest',
       count: items.length + Math.max(0, Number(items[0]?.note ?? 0) - log.start),
-      readers: consumers.map(({ node }) => drawnNode(worldView, node)),
+      readers: consumers.map(({ node }) => node),
     };
   });
-  const reads = (node: NodeId): boolean => rows.some(({ readers }) => readers!.some((each) => each.node === node));
+  const reads = (node: NodeId): boolean => rows.some(({ readers }) => readers!.includes(node));
   const idle = worldView.nodes.filter(
     (node) => configOf(kafka, worldView, node)?.consumers.includes(node) && !reads(node),
   );
@@ -79,10 +79,10 @@ function illustrate(latest: Latest, worldView: WorldView): Queues {
   return {
     kind: 'queues',
     rows,
-    ...(latest && { source: { ...drawnNode(worldView, latest.node), sums, row: row < 0 ? null : row } }),
+    ...(latest && { source: { node: latest.node, sums, row: row < 0 ? null : row } }),
     ...(idle.length > 0 && {
       idle: {
-        nodes: idle.map((node) => drawnNode(worldView, node)),
+        nodes: idle,
         why: { key: isFull ? 'kafka.row.none-left' : 'kafka.row.idle' },
       },
     }),
@@ -90,7 +90,7 @@ function illustrate(latest: Latest, worldView: WorldView): Queues {
 }
 
 export const partitionRows: ChartFold<Latest> = {
-  part: 'illustrations',
+  part: 'diagrams',
   on: ['broker.publish'],
   initial: null,
   step: eachNote('broker.publish', (_before, { node, number, to, form, key, partitions, index }) => ({
@@ -100,7 +100,7 @@ export const partitionRows: ChartFold<Latest> = {
     hash: form === 'hashed' ? { key: String(key), partitions: Number(partitions), index: Number(index) } : null,
   })),
   read(latest, _time, worldView) {
-    const shown = illustrate(latest, worldView);
-    return shown.rows.length === 0 || shown.rows.length > DRAWN_MAX ? {} : { illustrations: [shown] };
+    const shown = diagramOf(latest, worldView);
+    return shown.rows.length === 0 || shown.rows.length > DRAWN_MAX ? {} : { diagrams: [shown] };
   },
 };

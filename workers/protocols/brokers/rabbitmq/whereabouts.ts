@@ -1,10 +1,10 @@
 /** Where each message is: ready in its queue, with a consumer, finished, or lost. */
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { QueueItem, QueueRow } from '../../../core/model/presentation/illustration.ts';
+import type { QueueItem, QueueRow } from '../../../core/model/presentation/diagram.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { tableGet, tableValues } from '../../../core/util/table.ts';
-import { DRAWN_MAX, drawnNode } from '../../shared/charts/illustrations.ts';
+import { DRAWN_MAX } from '../../shared/charts/diagrams.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { accountsOf } from '../delivery/accounts.ts';
 import { fold } from '../delivery/delivery.ts';
@@ -65,7 +65,7 @@ function consumerRow(node: NodeId, queues: readonly Queue[], worldView: WorldVie
     items: copies.slice(0, LISTED).map((copy) => itemOf(copy, isUnkept ? 'open' : 'solid')),
     kept: 'oldest',
     count: copies.length,
-    readers: [drawnNode(worldView, node)],
+    readers: [node],
   };
 }
 
@@ -96,13 +96,13 @@ function endedRows(ledger: Ledger, shown: ReadonlySet<string>, worldView: WorldV
 
 export const whereabouts: ChartFold<Ledger> = {
   ...fold,
-  part: 'illustrations',
+  part: 'diagrams',
   read(ledger, _time, worldView) {
     const queues = queuesIn(worldView);
     const consumers = worldView.nodes.filter((node) => configOf(rabbitmq, worldView, node)?.consumers.includes(node));
     if (queues.length + consumers.length > DRAWN_MAX) return {};
     const held = [...queues.map(readyRow), ...consumers.map((node) => consumerRow(node, queues, worldView))];
     const shown = new Set(held.flatMap(({ items }) => items.map(({ id }) => id)));
-    return { illustrations: [{ kind: 'queues', rows: [...held, ...endedRows(ledger, shown, worldView)] }] };
+    return { diagrams: [{ kind: 'queues', rows: [...held, ...endedRows(ledger, shown, worldView)] }] };
   },
 };

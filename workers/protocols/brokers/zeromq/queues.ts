@@ -28,7 +28,7 @@ function readerOf(node: NodeId, { consumers, handling, RCVHWM }: Config, state: 
 
 /** The value counts the messages that full queues have dropped, by group of receivers. */
 export const zeromqQueues: ChartFold<Table<number>> = {
-  part: 'illustrations',
+  part: 'diagrams',
   on: ['broker.lose'],
   initial: emptyTable(),
   step: eachNote('broker.lose', (all, args) =>
@@ -61,6 +61,6 @@ export const zeromqQueues: ChartFold<Table<number>> = {
       copies: [],
       outgoing,
     };
-    return { illustrations: [diagram] };
+    return { diagrams: [diagram] };
   },
 };

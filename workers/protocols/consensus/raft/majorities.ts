@@ -1,9 +1,9 @@
 /** The holders of an entry beside the voters of the next election: the two majorities of the Raft paper, section 5.4.3. */
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { Majorities, Quorum } from '../../../core/model/presentation/illustration.ts';
+import type { MajoritiesDiagram, Quorum } from '../../../core/model/presentation/diagram.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { DRAWN_MAX, drawnNode } from '../../shared/charts/illustrations.ts';
+import { DRAWN_MAX } from '../../shared/charts/diagrams.ts';
 import { stateOf } from '../../shared/folds/access.ts';
 import { keysOfReaders, notesIn, readNote, type NoteReaders } from '../../shared/folds/notes.ts';
 import { runningServers } from './checks/seen.ts';
@@ -83,31 +83,27 @@ function holdersQuorum(entry: Entry, servers: readonly NodeId[], worldView: Worl
   return {
     members,
     title: { key, args: { index, count: members.length, all: servers.length } },
-    asker: { ...drawnNode(worldView, leader), wants: { key: 'raft.quorum.leader', args: { term } } },
+    asker: { node: leader, wants: { key: 'raft.quorum.leader', args: { term } } },
   };
 }
 
-function votersQuorum(
-  { node, term, voters, hasWon }: Candidacy,
-  servers: readonly NodeId[],
-  worldView: WorldView,
-): Quorum {
+function votersQuorum({ node, term, voters, hasWon }: Candidacy, servers: readonly NodeId[]): Quorum {
   const members = voters.filter((voter) => servers.includes(voter));
   const key = hasWon ? 'raft.quorum.leader' : 'raft.quorum.candidate';
   return {
     members,
     title: { key: 'raft.quorum.voters', args: { node, count: members.length, all: servers.length } },
-    asker: { ...drawnNode(worldView, node), wants: { key, args: { term } } },
+    asker: { node, wants: { key, args: { term } } },
   };
 }
 
-function illustrate({ entry, candidacies }: Seen, voters: readonly NodeId[], worldView: WorldView): Majorities {
+function diagramOf({ entry, candidacies }: Seen, voters: readonly NodeId[], worldView: WorldView): MajoritiesDiagram {
   const [best] = candidacies.toSorted((a, b) => b.voters.length - a.voters.length);
   const servers = voters.map((node) => {
     const log = logOf(worldView, node);
     const has = entry !== null && holds(log, entry);
     return {
-      ...drawnNode(worldView, node),
+      node,
       holds: entry
         ? { key: has ? 'raft.quorum.has' : 'raft.quorum.lacks', args: { index: entry.index } }
         : { key: 'raft.quorum.log', args: { index: log?.lastIndex ?? 0 } },
@@ -120,12 +116,12 @@ function illustrate({ entry, candidacies }: Seen, voters: readonly NodeId[], wor
     servers,
     needed: (voters.length >> 1) + 1,
     earlier: entry && holdersQuorum(entry, voters, worldView),
-    later: best ? votersQuorum(best, voters, worldView) : null,
+    later: best ? votersQuorum(best, voters) : null,
   };
 }
 
 export const majorities: ChartFold<Seen> = {
-  part: 'illustrations',
+  part: 'diagrams',
   on: keysOfReaders(readers),
   initial: { entry: null, candidacies: [] },
   step: (before, event, worldView) =>
@@ -136,8 +132,6 @@ export const majorities: ChartFold<Seen> = {
       (a, b) => b.state.currentTerm - a.state.currentTerm || b.state.log.lastIndex - a.state.log.lastIndex,
     )[0];
     const voters = newest?.state.configuration.voters ?? [];
-    return voters.length === 0 || voters.length > DRAWN_MAX
-      ? {}
-      : { illustrations: [illustrate(seen, voters, worldView)] };
+    return voters.length === 0 || voters.length > DRAWN_MAX ? {} : { diagrams: [diagramOf(seen, voters, worldView)] };
   },
 };

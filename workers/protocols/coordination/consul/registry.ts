@@ -1,18 +1,18 @@
 /** What really works and the two ways to notice it, above what the registry lists and what each reader was last told. */
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { QueueItem, QueueRow } from '../../../core/model/presentation/illustration.ts';
+import type { QueueItem, QueueRow } from '../../../core/model/presentation/diagram.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { maxBy } from '../../../core/util/list.ts';
 import { emptyTable, tableGet, type Table } from '../../../core/util/table.ts';
-import { DRAWN_MAX } from '../../shared/charts/illustrations.ts';
+import { DRAWN_MAX } from '../../shared/charts/diagrams.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { followProbes, type Probed } from './probes.ts';
 import { consul } from './protocol.ts';
 import type { Instance } from './state.ts';
 
-type Look = Pick<QueueItem, 'look' | 'note' | 'isDown'> & { readonly text?: string };
+type Look = Pick<QueueItem, 'look' | 'note' | 'node'> & { readonly text?: string };
 
 const SOUND: Look = { look: 'solid' };
 const failed = (key: string): Look => ({ look: 'failed', note: { key } });
@@ -34,7 +34,7 @@ function rowOf(
 
 function realLook(worldView: WorldView, node: NodeId): Look {
   const state = stateOf(consul, worldView, node);
-  if (state?.role !== 'instance') return { ...failed('consul.row.machine-down'), isDown: true };
+  if (state?.role !== 'instance') return failed('consul.row.machine-down');
   return state.works ? SOUND : failed('consul.row.service-down');
 }
 
@@ -76,7 +76,7 @@ function rowsOf(probes: Table<Probed>, worldView: WorldView): readonly QueueRow[
     (state?.role === 'reader' ? state.found : []).map((found) => ({ node, ...found })),
   );
   return [
-    rowOf({ key: 'consul.row.real' }, 2, instances, (node) => realLook(worldView, node)),
+    rowOf({ key: 'consul.row.real' }, 2, instances, (node) => ({ ...realLook(worldView, node), node })),
     ...reasonRows(probes, instances, worldView),
     rowOf({ key: 'consul.row.registry' }, 0, instances, (node) => {
       const instance = newest && tableGet(newest.store.instances, node);
@@ -91,11 +91,11 @@ function rowsOf(probes: Table<Probed>, worldView: WorldView): readonly QueueRow[
 }
 
 export const registryRows: ChartFold<Table<Probed>> = {
-  part: 'illustrations',
+  part: 'diagrams',
   on: ['gossip.answered', 'gossip.suspect'],
   initial: emptyTable(),
   step: followProbes,
   read: (probes, _time, worldView) => ({
-    illustrations: [{ kind: 'queues', rows: rowsOf(probes, worldView).slice(0, DRAWN_MAX) }],
+    diagrams: [{ kind: 'queues', rows: rowsOf(probes, worldView).slice(0, DRAWN_MAX) }],
   }),
 };

@@ -1,7 +1,7 @@
 /** The line for a lock, as the server with the newest data has it, with the znode that each client watches. */
 import { stateless, type WorldView } from '../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { QueueItem, QueueRow } from '../../../core/model/presentation/illustration.ts';
+import type { QueueItem, QueueRow } from '../../../core/model/presentation/diagram.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { maxBy } from '../../../core/util/list.ts';
@@ -26,9 +26,9 @@ function lineOf(server: Server, path: string, time: Nanoseconds, worldView: Worl
   const names = inOrder(tableGet(server.state.database.nodes, path)!.children);
   const items = names.map((name, at): QueueItem => {
     const client = stateOf(zookeeper, worldView, ownerOf(name));
-    const item = { id: childOf(path, name), text: `${ownerOf(name)} #${numberOf(name)}` };
+    const item = { id: childOf(path, name), node: ownerOf(name), text: `${ownerOf(name)} #${numberOf(name)}` };
     if (client?.role !== 'client') {
-      return { ...item, look: 'failed', isDown: true, note: expiryOf(server, item.id, time, worldView) };
+      return { ...item, look: 'failed', note: expiryOf(server, item.id, time, worldView) };
     }
     if (at === 0) return { ...item, look: 'solid', note: { key: 'zookeeper.row.holds' } };
     // A watch on all children fires when the holder leaves.
@@ -42,7 +42,7 @@ function lineOf(server: Server, path: string, time: Nanoseconds, worldView: Worl
 
 export const lockLine: ChartFold = {
   ...stateless,
-  part: 'illustrations',
+  part: 'diagrams',
   read(_value, time, worldView) {
     const servers = worldView.nodes.flatMap((node) => {
       const state = stateOf(zookeeper, worldView, node);
@@ -53,6 +53,6 @@ export const lockLine: ChartFold = {
     const lines = tableKeys(newest.state.database.nodes).map((path) => lineOf(newest, path, time, worldView));
     const rows = lines.filter(({ count }) => count > 0);
     const empty: QueueRow = { title: { key: 'zookeeper.says.no-line' }, hue: 0, items: [], kept: 'oldest', count: 0 };
-    return { illustrations: [{ kind: 'queues', rows: rows.length > 0 ? rows : [empty] }] };
+    return { diagrams: [{ kind: 'queues', rows: rows.length > 0 ? rows : [empty] }] };
   },
 };

@@ -93,7 +93,7 @@ export const storeAndForwardMetrics: readonly Metric<Value>[] = [
 ];
 
 export const storeAndForwardTiming: ChartFold<Value> = {
-  part: 'illustrations',
+  part: 'diagrams',
   ...recorded,
   read(value, time, worldView) {
     const path = pathIn(worldView);
@@ -113,7 +113,7 @@ export const storeAndForwardTiming: ChartFold<Value> = {
       delays: [...delays, ...path.filter(isExpected).flatMap((node) => delayTo(node, value, worldView))],
       earlier,
     };
-    return { illustrations: [diagram] };
+    return { diagrams: [diagram] };
   },
 };
 

@@ -55,7 +55,7 @@ function followGaps(waits: readonly Wait[], event: TapeEvent, node: NodeId): rea
 }
 
 export const tcpTiming: ChartFold<Value> = {
-  part: 'illustrations',
+  part: 'diagrams',
   on: PACKET_EVENTS,
   initial: { pair: null, crossings: [], numbers: [[], []], waits: [] },
   copy: (value) => ({ ...value, crossings: [...value.crossings], numbers: [...value.numbers] }),
@@ -86,6 +86,6 @@ export const tcpTiming: ChartFold<Value> = {
       crossings,
       waits,
     };
-    return { illustrations: [diagram] };
+    return { diagrams: [diagram] };
   },
 };

@@ -1,10 +1,10 @@
 /** The acceptors of the ballot that has come furthest, beside those on which the newest ballot builds. */
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { Majorities, Quorum } from '../../../core/model/presentation/illustration.ts';
+import type { MajoritiesDiagram, Quorum } from '../../../core/model/presentation/diagram.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { maxBy } from '../../../core/util/list.ts';
-import { DRAWN_MAX, drawnNode } from '../../shared/charts/illustrations.ts';
+import { DRAWN_MAX } from '../../shared/charts/diagrams.ts';
 import { stateOf } from '../../shared/folds/access.ts';
 import { keysOfReaders, notesIn, readNote, type NoteReaders } from '../../shared/folds/notes.ts';
 import { paxos } from './protocol.ts';
@@ -74,7 +74,7 @@ const readers: NoteReaders<Ballots, Ballots, [WorldView]> = {
 };
 
 /** @param phase whose members to show: those that have promised, or those that have accepted */
-function quorumOf(of: Ballot, phase: 'promised' | 'accepted', all: number, worldView: WorldView): Quorum {
+function quorumOf(of: Ballot, phase: 'promised' | 'accepted', all: number): Quorum {
   const { ballot, own, value } = of;
   const members = of[phase];
   const key =
@@ -84,7 +84,7 @@ function quorumOf(of: Ballot, phase: 'promised' | 'accepted', all: number, world
     members,
     title: { key, args: { ballot, count: members.length, all, value } },
     asker: {
-      ...drawnNode(worldView, of.proposer),
+      node: of.proposer,
       wants: worded(value ?? own),
       ...(value !== null && value !== own && { gaveUp: worded(own) }),
     },
@@ -105,7 +105,7 @@ function voteOf(ballots: Ballots, node: NodeId, worldView: WorldView) {
   return kept?.accepted ? { ballot: kept.accepted.ballot, value: kept.accepted.wish.value } : null;
 }
 
-function illustrate(ballots: Ballots, acceptors: readonly NodeId[], worldView: WorldView): Majorities {
+function diagramOf(ballots: Ballots, acceptors: readonly NodeId[], worldView: WorldView): MajoritiesDiagram {
   const newest = ballots.at(-1);
   const earlier =
     ballots.find(isChosen) ?? maxBy(ballots.slice(0, -1).toReversed(), ({ accepted }) => accepted.length) ?? newest;
@@ -115,7 +115,7 @@ function illustrate(ballots: Ballots, acceptors: readonly NodeId[], worldView: W
     const vote = voteOf(ballots, node, worldView);
     const holds = vote ? { key: 'paxos.quorum.vote', args: vote } : { key: 'paxos.quorum.nothing' };
     return {
-      ...drawnNode(worldView, node),
+      node,
       holds,
       of: vote && (vote.ballot === later?.ballot ? 'later' : 'earlier'),
     } as const;
@@ -130,14 +130,14 @@ function illustrate(ballots: Ballots, acceptors: readonly NodeId[], worldView: W
     kind: 'majorities',
     servers,
     needed: newest?.needed ?? 0,
-    earlier: earlier ? quorumOf(earlier, phaseOf(earlier), acceptors.length, worldView) : null,
-    later: later ? quorumOf(later, agree ? phaseOf(later) : 'promised', acceptors.length, worldView) : null,
+    earlier: earlier ? quorumOf(earlier, phaseOf(earlier), acceptors.length) : null,
+    later: later ? quorumOf(later, agree ? phaseOf(later) : 'promised', acceptors.length) : null,
     ...(differs && { conflict: { key: 'paxos.quorum.conflict' } }),
   };
 }
 
 export const majorities: ChartFold<Ballots> = {
-  part: 'illustrations',
+  part: 'diagrams',
   on: keysOfReaders(readers),
   initial: [],
   step: (before, event, worldView) =>
@@ -145,6 +145,6 @@ export const majorities: ChartFold<Ballots> = {
   read(ballots, _time, worldView) {
     const cluster = findCluster(worldView);
     const acceptors = cluster ? acceptorsOf(cluster) : [];
-    return acceptors.length > DRAWN_MAX ? {} : { illustrations: [illustrate(ballots, acceptors, worldView)] };
+    return acceptors.length > DRAWN_MAX ? {} : { diagrams: [diagramOf(ballots, acceptors, worldView)] };
   },
 };

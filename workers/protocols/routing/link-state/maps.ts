@@ -1,11 +1,11 @@
 /** Each router's map, which is the graph of its database, against the links that really work. */
 import { stateless, type WorldView } from '../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { MappedLink, RouterMaps } from '../../../core/model/presentation/illustration.ts';
+import type { MappedLink, MapsDiagram } from '../../../core/model/presentation/diagram.ts';
 import type { NextHop } from '../../../core/model/protocol.ts';
 import type { LinkSpec, NodeId } from '../../../core/model/topology.ts';
 import { tableGet } from '../../../core/util/table.ts';
-import { DRAWN_MAX, drawnNode } from '../../shared/charts/illustrations.ts';
+import { DRAWN_MAX } from '../../shared/charts/diagrams.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { areaStatesOf } from './area-states.ts';
 import { areaBetween, areasOf } from './areas.ts';
@@ -39,7 +39,7 @@ function mapLinks(state: State, config: Config, worldView: WorldView): readonly 
   });
 }
 
-function mapOf(node: NodeId, config: Config, worldView: WorldView): RouterMaps['routers'][number] {
+function mapOf(node: NodeId, config: Config, worldView: WorldView): MapsDiagram['routers'][number] {
   const state = stateOf(linkState, worldView, node);
   const links = state ? mapLinks(state, config, worldView) : [];
   const isMapped = ({ link }: NextHop): boolean => links.some((each) => each.link === link && each.state !== 'missing');
@@ -50,7 +50,7 @@ function mapOf(node: NodeId, config: Config, worldView: WorldView): RouterMaps['
       : [];
   });
   return {
-    ...drawnNode(worldView, node),
+    node,
     links,
     routes,
   };
@@ -58,13 +58,13 @@ function mapOf(node: NodeId, config: Config, worldView: WorldView): RouterMaps['
 
 export const routerMaps: ChartFold = {
   ...stateless,
-  part: 'illustrations',
+  part: 'diagrams',
   read(_value, _time, worldView) {
     if (worldView.nodes.length > DRAWN_MAX) return {};
     const routers = worldView.nodes.flatMap((node) => {
       const config = configOf(linkState, worldView, node);
       return config && !config.segments.includes(node) ? [mapOf(node, config, worldView)] : [];
     });
-    return { illustrations: [{ kind: 'maps', routers }] };
+    return { diagrams: [{ kind: 'maps', routers }] };
   },
 };

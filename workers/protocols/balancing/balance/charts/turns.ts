@@ -1,11 +1,11 @@
 /** The first balancer's latest choice, with the arithmetic of its policy and the order so far. */
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../../core/model/presentation/chart.ts';
-import type { Turns } from '../../../../core/model/presentation/illustration.ts';
+import type { TurnsDiagram } from '../../../../core/model/presentation/diagram.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { DRAWN_MAX, drawnNode } from '../../../shared/charts/illustrations.ts';
+import { DRAWN_MAX } from '../../../shared/charts/diagrams.ts';
 import { notesOf } from '../../../shared/folds/notes.ts';
 import { inTurn, unweighted } from '../../policies/policy.ts';
 import { splitArithmetic } from '../arithmetic.ts';
@@ -32,12 +32,12 @@ function speedOf({ serviceMean }: Config, { speed }: ServerState): TextRef {
   return { key: 'balance.turns.speed', args: { time: Number((serviceMean / speed / MILLISECOND).toPrecision(3)) } };
 }
 
-function illustrate(
+function diagramOf(
   { count, order, arithmetic }: Picks,
   balancer: NodeId,
   config: Config,
   worldView: WorldView,
-): Turns {
+): TurnsDiagram {
   const state = stateAt(worldView, balancer);
   const out = state?.role === 'balancer' ? state.out : [];
   const { sums, results, choice, after } = splitArithmetic(arithmetic, config.servers);
@@ -53,7 +53,7 @@ function illustrate(
     const own = stateAt(worldView, node);
     const why = out.find((each) => each.node === node)?.why;
     return {
-      ...drawnNode(worldView, node),
+      node,
       sum: sums.get(node) ?? (config.policy === 'round-robin' ? `i = ${config.servers.indexOf(node)}` : null),
       credit: hasCredits ? (results.get(node) ?? null) : null,
       out: why ? { key: 'balance.turns.out' } : null,
@@ -63,7 +63,7 @@ function illustrate(
   });
   return {
     kind: 'turns',
-    balancer: drawnNode(worldView, balancer),
+    balancer,
     servers,
     heading: hasCredits ? { key: 'balance.turns.credit' } : null,
     request: count || null,
@@ -74,7 +74,7 @@ function illustrate(
 }
 
 export const turns: ChartFold<Picks> = {
-  part: 'illustrations',
+  part: 'diagrams',
   on: ['balance.pick'],
   initial: { count: 0, order: [], arithmetic: [] },
   step: (before, event, worldView) =>
@@ -92,6 +92,6 @@ export const turns: ChartFold<Picks> = {
     const balancer = commonConfig(worldView)?.balancers[0];
     const config = balancer === undefined ? undefined : configAt(worldView, balancer);
     if (!config || config.servers.length > DRAWN_MAX) return {};
-    return { illustrations: [illustrate(picks, balancer!, config, worldView)] };
+    return { diagrams: [diagramOf(picks, balancer!, config, worldView)] };
   },
 };

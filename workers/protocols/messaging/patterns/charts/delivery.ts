@@ -112,7 +112,7 @@ function nodeOf(node: NodeId, { got, message }: Value, config: Config, worldView
 }
 
 export const patternsDelivery: ChartFold<Value> = {
-  part: 'illustrations',
+  part: 'diagrams',
   on: PACKET_EVENTS,
   initial: { message: null, wait: null, ...noCopies },
   step: (value, event, worldView) =>
@@ -135,6 +135,6 @@ export const patternsDelivery: ChartFold<Value> = {
           sum: { key: wasted > 0 ? 'patterns.sum.wasted' : 'patterns.sum.spread', args: { copies: sent, wasted } },
         }),
     };
-    return { illustrations: [diagram] };
+    return { diagrams: [diagram] };
   },
 };

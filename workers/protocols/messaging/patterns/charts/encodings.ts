@@ -51,7 +51,7 @@ function describeBytes(encoding: Encoding, record: SensorRecord, bytes: Uint8Arr
 }
 
 export const patternsEncodings: ChartFold<Value> = {
-  part: 'illustrations',
+  part: 'diagrams',
   on: PACKET_EVENTS,
   initial: { newest: null, state: 'unsent', used: [] },
   step(value, event, worldView) {
@@ -97,6 +97,6 @@ export const patternsEncodings: ChartFold<Value> = {
       state,
       formats,
     };
-    return { illustrations: [diagram] };
+    return { diagrams: [diagram] };
   },
 };

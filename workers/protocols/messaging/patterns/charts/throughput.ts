@@ -42,7 +42,7 @@ function listMessages({ tally, newest }: Value, worldView: WorldView): Throughpu
 }
 
 export const patternsThroughput: ChartFold<Value> = {
-  part: 'illustrations',
+  part: 'diagrams',
   on: tallied.on,
   initial: { tally: tallied.initial, newest: [], repeated: 0, overflowed: 0 },
   step(before, event) {
@@ -90,6 +90,6 @@ export const patternsThroughput: ChartFold<Value> = {
       bytes: tally.bytes,
       time: measuredTime(tally, now, worldView),
     };
-    return { illustrations: [diagram] };
+    return { diagrams: [diagram] };
   },
 };

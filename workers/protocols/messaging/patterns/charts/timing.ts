@@ -28,7 +28,7 @@ function diagramOf(all: readonly Crossing[], time: Nanoseconds, config: Config, 
 }
 
 export const patternsTiming: ChartFold<Crossing[]> = {
-  part: 'illustrations',
+  part: 'diagrams',
   on: PACKET_EVENTS,
   initial: [],
   copy: (crossings) => [...crossings],
@@ -39,6 +39,6 @@ export const patternsTiming: ChartFold<Crossing[]> = {
   read(crossings, time, worldView) {
     const config = commonConfig(worldView);
     const hasPair = config?.pattern === 'point-to-point' && config.senders.length > 0 && config.receivers.length > 0;
-    return hasPair ? { illustrations: [diagramOf(crossings, time, config, worldView)] } : {};
+    return hasPair ? { diagrams: [diagramOf(crossings, time, config, worldView)] } : {};
   },
 };

@@ -1,7 +1,7 @@
-// Each illustration against what a textbook, or the scenario's own settings, say that it must show.
+// Each diagram against what a textbook, or the scenario's own settings, say that it must show.
 import { describe, expect, test } from 'vitest';
 import type { AddressedIntervention } from '../core/model/intervention.ts';
-import type { Illustration, Queues } from '../core/model/presentation/illustration.ts';
+import type { Diagram, QueuesDiagram } from '../core/model/presentation/diagram.ts';
 import { MILLISECOND } from '../core/model/time.ts';
 import type { JsonObject } from '../core/util/json.ts';
 import { at, metric, notes, run, type Run } from '../dev/testing/run.ts';
@@ -18,12 +18,12 @@ function runOf(id: string, milliseconds: number, set: JsonObject = {}, done: Add
   return run(scenario, milliseconds * MILLISECOND, done);
 }
 
-function shownIn<Kind extends Illustration['kind']>({ kernel }: Run, kind: Kind) {
-  const { illustrations = [] } = kernel.folds.chartReading(kernel.world, kernel.worldView);
-  return illustrations.findLast((each): each is Extract<Illustration, { kind: Kind }> => each.kind === kind)!;
+function shownIn<Kind extends Diagram['kind']>({ kernel }: Run, kind: Kind) {
+  const { diagrams = [] } = kernel.folds.chartReading(kernel.world, kernel.worldView);
+  return diagrams.findLast((each): each is Extract<Diagram, { kind: Kind }> => each.kind === kind)!;
 }
 
-const textsIn = ({ rows }: Queues): string[][] => rows.map(({ items }) => items.map(({ text }) => text));
+const textsIn = ({ rows }: QueuesDiagram): string[][] => rows.map(({ items }) => items.map(({ text }) => text));
 
 describe('two majorities', () => {
   const sizes = [3, 5, 7].flatMap((acceptors) => [1, 2, 3, 4, 5].map((quorum) => [acceptors, quorum] as const));

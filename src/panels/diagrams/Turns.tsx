@@ -1,10 +1,10 @@
-import { useContext, type ReactNode } from 'react';
-import type { Turns } from '../../../workers/core/model/presentation/illustration.ts';
+import { use, type ReactNode } from 'react';
+import type { TurnsDiagram } from '../../../workers/core/model/presentation/diagram.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { classes } from '../../stage/scene/classes.ts';
-import { branchPath, Card, hueOf, Label, Moving, NodeBox, Picture, useSay, widthWithin } from './parts.tsx';
-import type { IllustrationProps } from './parts.tsx';
+import { NodeShape } from './network.tsx';
+import { branchPath, Card, hueOf, Label, Moving, Sheet, useWords, widthWithin, type DiagramProps } from './Sheet.tsx';
 
 /** The heights above and below the servers. */
 const [TOP, BOTTOM] = [44, 150];
@@ -32,9 +32,9 @@ function columnsOf(width: number, pitch: number, hasSums: boolean) {
 }
 
 /** The balancer and its servers, each with its queue and with what the balancer decides by, above the order so far. */
-export function TurnsView({ shown, ...room }: IllustrationProps<Turns>): ReactNode {
-  const say = useSay();
-  const { balancer, servers, heading, request, order } = shown;
+export function Turns({ diagram, ...room }: DiagramProps<TurnsDiagram>): ReactNode {
+  const words = useWords();
+  const { balancer, servers, heading, request, order } = diagram;
   const pitch = servers.length > 3 ? 72 : 104;
   const height = TOP + pitch * servers.length + BOTTOM;
   const columns = columnsOf(
@@ -46,7 +46,7 @@ export function TurnsView({ shown, ...room }: IllustrationProps<Turns>): ReactNo
   const from = { x: columns.balancer + columns.box / 2, y: yOf((servers.length - 1) / 2) };
   const chosen = servers.findIndex(({ node }) => node === order.at(-1));
   return (
-    <Picture width={columns.width} height={height}>
+    <Sheet width={columns.width} height={height}>
       <path className="way" d={`M0 ${from.y}H${columns.balancer}`} />
       {servers.map((server, place) => (
         <g key={server.node} className={hueOf(place)}>
@@ -59,13 +59,11 @@ export function TurnsView({ shown, ...room }: IllustrationProps<Turns>): ReactNo
           </g>
         </g>
       ))}
-      <NodeBox of={balancer} x={columns.balancer} y={from.y} width={columns.box} height={84} />
+      <NodeShape node={balancer} x={columns.balancer} y={from.y} width={columns.box} height={84} />
       {chosen < 0 ? null : (
         <Moving x={(from.x + columns.queue) / 2} y={(from.y + yOf(chosen)) / 2} className={hueOf(chosen)}>
           <circle className="filled" r={23} />
-          <Label size={22} room={40} className="onfill bold">
-            {String(request)}
-          </Label>
+          <Label size={22} room={40} className="onfill bold" text={String(request)} />
         </Moving>
       )}
       {heading ? (
@@ -74,54 +72,52 @@ export function TurnsView({ shown, ...room }: IllustrationProps<Turns>): ReactNo
           y={22}
           size={22}
           room={columns.width - columns.sums}
-          className="faint"
-        >
-          {say(heading)}
-        </Label>
+          className="quiet"
+          text={words(heading)}
+        />
       ) : null}
-      <Order shown={shown} columns={columns} y={height - BOTTOM + 46} />
-    </Picture>
+      <Order diagram={diagram} columns={columns} y={height - BOTTOM + 46} />
+    </Sheet>
   );
 }
 
 type RowProps = {
-  readonly server: Turns['servers'][number];
+  readonly server: TurnsDiagram['servers'][number];
   readonly isChosen: boolean;
   readonly columns: Columns;
 };
 
 function ServerRow({ server, isChosen, columns }: RowProps): ReactNode {
-  const say = useSay();
+  const words = useWords();
   const { box, pitch, sums, width, isWide } = columns;
   const { sum, credit, out, speed } = server;
   const left = sums + 24;
-  const words = out ? say(out) : (sum ?? '');
+  const says = out ? words(out) : (sum ?? '');
   const hasBlocks = credit !== null && isWide && !out;
   const x = hasBlocks ? left + 180 : left;
   return (
     <>
       <Queue length={server.queue} columns={columns} />
-      <NodeBox
-        of={server}
-        note={speed ? say(speed) : ''}
+      <NodeShape
+        node={server.node}
+        note={speed ? words(speed) : ''}
         x={columns.server + box / 2}
         y={0}
         width={box}
         height={pitch * 0.84}
       />
-      {isChosen && words !== '' ? (
+      {isChosen && says !== '' ? (
         <Card x={(sums + width) / 2 + 4} width={width - sums - 14} height={pitch * 0.6} className="turnmark" />
       ) : null}
       {hasBlocks ? <Credit credit={credit} x={left} /> : null}
       <Label
         x={x}
         size={26}
-        anchor="start"
+
         room={width - x - 12}
-        className={out ? 'wrong' : classes('hued', { bold: isChosen })}
-      >
-        {words}
-      </Label>
+        className={out ? 'is-bad start' : classes('hued start', { bold: isChosen })}
+        text={says}
+      />
     </>
   );
 }
@@ -142,9 +138,14 @@ function Queue({
         <circle key={at} className="filled ringed" cx={server - pitch * (at + 0.5) - 2} r={12} />
       ))}
       {length > 1 ? (
-        <Label x={server - 8} y={-28} size={22} anchor="end" room={server - queue} className="hued bold">
-          {text('illustration.queued', { count: length })}
-        </Label>
+        <Label
+          x={server - 8}
+          y={-28}
+          size={22}
+          room={server - queue}
+          className="term end"
+          text={text('diagrams.requests', { count: length })}
+        />
       ) : null}
     </>
   );
@@ -166,23 +167,21 @@ function Credit({ credit, x }: { readonly credit: number; readonly x: number }):
 }
 
 function Order({
-  shown,
+  diagram,
   columns,
   y,
 }: {
-  readonly shown: Turns;
+  readonly diagram: TurnsDiagram;
   readonly columns: Columns;
   readonly y: number;
 }): ReactNode {
-  const [text, say, names] = [useText(), useSay(), useContext(NamesContext)];
-  const { order, places, servers, rule } = shown;
+  const [text, words, names] = [useText(), useWords(), use(NamesContext)];
+  const { order, places, servers, rule } = diagram;
   const left = columns.isWide ? 160 : 84;
   const pitch = Math.min(64, (columns.width - left) / places);
   return (
     <>
-      <Label x={left - 14} y={y} size={26} anchor="end" room={left - 16} className="bold">
-        {text('illustration.order')}
-      </Label>
+      <Label x={left - 14} y={y} size={26} room={left - 16} className="bold end" text={text('diagrams.order')} />
       {Array.from({ length: places }, (_, at) => order[at]).map((node, at) => (
         <g
           key={at}
@@ -197,16 +196,15 @@ function Order({
           transform={`translate(${left + pitch * (at + 0.5)} ${y})`}
         >
           <Card width={pitch - 6} height={54} className={node === undefined ? 'vacant' : 'filled'} />
-          <Label room={pitch - 10} className="onfill bold">
-            {node === undefined ? '' : names.node(node)}
-          </Label>
+          <Label
+            room={pitch - 10}
+            className="onfill bold"
+            size={24}
+            text={node === undefined ? '' : names.node(node)}
+          />
         </g>
       ))}
-      {rule ? (
-        <Label x={columns.width / 2} y={y + 72} size={28} room={columns.width - 16}>
-          {say(rule)}
-        </Label>
-      ) : null}
+      {rule ? <Label x={columns.width / 2} y={y + 72} size={28} room={columns.width - 16} text={words(rule)} /> : null}
     </>
   );
 }

@@ -1,9 +1,10 @@
 import type { ReactNode } from 'react';
-import type { QueueItem, QueueRow, Queues } from '../../../workers/core/model/presentation/illustration.ts';
+import type { QueueItem, QueueRow, QueuesDiagram } from '../../../workers/core/model/presentation/diagram.ts';
 import { huesOf } from '../../base/ui/hues.ts';
 import { classes } from '../../stage/scene/classes.ts';
-import { branchPath, Card, Cross, hueOf, Label, Moving, NodeBox, Picture, useSay, widthWithin } from './parts.tsx';
-import type { IllustrationProps } from './parts.tsx';
+import { Host, NodeShape } from './network.tsx';
+import { useNow } from './now.ts';
+import { branchPath, Card, hueOf, Label, Moving, Sheet, useWords, widthWithin, type DiagramProps } from './Sheet.tsx';
 import { textWidth, type Size } from '../../stage/layout/geometry.ts';
 
 /** The heights of a row's title, of its band, of the notes below it, and of the arrows from item to item. */
@@ -25,7 +26,7 @@ function placeNotes(rows: readonly QueueRow[], hasSideTitles: boolean) {
 }
 
 /** @param titleWidth of the widest title. In a wide room the titles stand left of the rows, unless a source does. */
-function layOut({ rows, source, idle }: Queues, room: Size, titleWidth: number) {
+function layOut({ rows, source, idle }: QueuesDiagram, room: Size, titleWidth: number) {
   const items = rows.flatMap((row) => row.items);
   const isWide = room.width > 1.6 * room.height;
   const hasSideTitles = isWide && !source && rows.length > 1;
@@ -40,25 +41,34 @@ function layOut({ rows, source, idle }: Queues, room: Size, titleWidth: number) 
   const right = width - 16 - (rows.some(({ readers }) => readers) ? READER + 52 : 0);
   const yOf = (row: number): number => top + (height - top - stacked) / 2 + pitch * row + above + BAND / 2 + 4;
   const title = hasSideTitles
-    ? ({ x: left - 18, y: 0, anchor: 'end', room: left - 22 } as const)
-    : ({ x: left + 4, y: 20 - BAND / 2 - above, anchor: 'start', room: width - left - 12 } as const);
+    ? ({ x: left - 18, y: 0, className: 'term end', room: left - 22 } as const)
+    : ({ x: left + 4, y: 20 - BAND / 2 - above, className: 'term start', room: width - left - 12 } as const);
   return { width, height, isWide, hasNotesInside, left, right, title, yOf };
 }
 
 function rowHues(rows: readonly QueueRow[]): readonly string[] {
   const named = huesOf(rows.flatMap(({ hue }) => (typeof hue === 'string' ? [hue] : [])).toSorted());
-  return rows.map(({ hue }) =>
-    typeof hue === 'string' ? `hue-${named.get(hue)?.replace('k-', '') ?? 'grey'}` : hueOf(hue),
-  );
+  return rows.map(({ hue }) => (typeof hue === 'string' ? (named.get(hue) ?? hueOf(null)) : hueOf(hue)));
+}
+
+function withoutReasons(diagram: QueuesDiagram): QueuesDiagram {
+  const rows = diagram.rows.filter(({ isReason }) => !isReason);
+  const unwatched = rows.map((row) => ({
+    ...row,
+    items: row.items.map((item) => (item.watches ? { ...item, watches: [] } : item)),
+  }));
+  return { ...diagram, rows: unwatched };
 }
 
 /** Rows of items, with the source that fills them and the readers that empty them. The mark is a word of the items to frame. */
-export function QueuesView({ shown, view, ...room }: IllustrationProps<Queues>): ReactNode {
-  const say = useSay();
-  const layout = layOut(shown, room, Math.max(...shown.rows.map(({ title }) => textWidth(say(title), 24, true))));
+export function Queues({ diagram, view, ...room }: DiagramProps<QueuesDiagram>): ReactNode {
+  const isAsking = useNow().awaited === 'prediction';
+  const shown = isAsking ? withoutReasons(diagram) : diagram;
+  const words = useWords();
+  const layout = layOut(shown, room, Math.max(...shown.rows.map(({ title }) => textWidth(words(title), 24, true))));
   const { rows, source, idle } = shown;
   const hues = rowHues(rows);
-  const noteOf = ({ note }: QueueItem): string => (typeof note === 'object' ? say(note) : String(note ?? ''));
+  const noteOf = ({ note }: QueueItem): string => (typeof note === 'object' ? words(note) : String(note ?? ''));
   const widths = rows.flatMap(({ items }) =>
     items.flatMap((item) => [textWidth(item.text, 24, true), textWidth(noteOf(item), 20)]),
   );
@@ -68,7 +78,7 @@ export function QueuesView({ shown, view, ...room }: IllustrationProps<Queues>):
   const placed = rows.map((row) => placeItems(row, layout, pitch));
   const items = placed.flatMap((row, at) => row.items.map((item) => ({ ...item, y: layout.yOf(at), hue: hues[at]! })));
   return (
-    <Picture width={layout.width} height={layout.height}>
+    <Sheet width={layout.width} height={layout.height}>
       {source ? <Source source={source} hues={hues} layout={layout} /> : null}
       {rows.map((row, at) => (
         <g key={at} className={hues[at]} transform={`translate(0 ${layout.yOf(at)})`}>
@@ -90,12 +100,12 @@ export function QueuesView({ shown, view, ...room }: IllustrationProps<Queues>):
               note={noteOf(item)}
               width={pitch - 8}
               isInside={layout.hasNotesInside}
-              isMarked={item.text.split(' ').includes(String(view.mark))}
+              isMarked={!isAsking && item.text.split(' ').includes(String(view.mark))}
             />
           </Moving>
         ))}
       {idle ? <Idle idle={idle} layout={layout} /> : null}
-    </Picture>
+    </Sheet>
   );
 }
 
@@ -123,26 +133,17 @@ function Band({ row: { title, readers = [] }, layout: { left, right, title: plac
   const each = READER / Math.max(1, readers.length);
   return (
     <>
-      <Label {...place} className="hued bold">
-        {useSay()(title)}
-      </Label>
+      <Label {...place} size={24} text={useWords()(title)} />
       <Card x={(left + right) / 2} width={right - left} height={BAND} className="queueband" />
       {placed.omitted > 0 ? (
-        <Label x={placed.omittedAt} size={22} room={58} className="faint">{`+${placed.omitted}`}</Label>
+        <Label x={placed.omittedAt} size={22} room={58} className="quiet" text={`+${placed.omitted}`} />
       ) : null}
       {watches.map(([from, to]) => (
         <path key={`${from} ${to}`} className="pointing" d={watchPath(from, to)} />
       ))}
       {readers.length > 0 ? <path className="pointing" d={`M${right + 6} 0h40m-11-9 11 9-11 9`} /> : null}
       {readers.map((reader, at) => (
-        <NodeBox
-          key={reader.node}
-          of={reader}
-          x={right + 52 + each * (at + 0.5)}
-          y={0}
-          width={each}
-          height={BAND - 8}
-        />
+        <NodeShape key={reader} node={reader} x={right + 52 + each * (at + 0.5)} y={0} width={each} height={BAND - 8} />
       ))}
     </>
   );
@@ -163,37 +164,44 @@ type ItemProps = {
   readonly isInside: boolean;
 };
 
-const INK = { solid: 'onfill', pale: 'hued', open: 'hued', failed: 'wrong' };
+const INK = { solid: 'onfill', pale: 'hued', open: 'hued', failed: 'is-bad' };
 
-function Item({ item: { text, look, isDown }, note, width, isMarked, isInside }: ItemProps): ReactNode {
-  const noteInk = isInside ? INK[look] : look === 'failed' ? 'wrong' : 'faint';
-  return (
+function Item({ item: { text, look, node }, note, width, isMarked, isInside }: ItemProps): ReactNode {
+  const noteInk = isInside ? INK[look] : look === 'failed' ? 'is-bad' : 'quiet';
+  const shape = (
     <>
       <Card
         width={width}
         height={BAND - (isInside ? 8 : 18)}
         className={classes('queued', look, { marked: isMarked })}
       />
-      <Label y={isInside && note ? -13 : 0} room={width - 8} className={`${INK[look]} bold`}>
-        {text}
-      </Label>
-      <Label y={isInside ? 16 : BAND / 2 + 16} size={20} room={width + (isInside ? -8 : 6)} className={noteInk}>
-        {note}
-      </Label>
-      {isDown ? <Cross x={width / 2 - 8} y={14 - BAND / 2} /> : null}
+      <Label y={isInside && note ? -13 : 0} room={width - 8} className={`${INK[look]} bold`} size={24} text={text} />
+      <Label
+        y={isInside ? 16 : BAND / 2 + 16}
+        size={20}
+        room={width + (isInside ? -8 : 6)}
+        className={noteInk}
+        text={note}
+      />
     </>
+  );
+  if (node === undefined) return shape;
+  return (
+    <Host node={node} corner={{ x: width / 2 - 8, y: 14 - BAND / 2 }}>
+      {shape}
+    </Host>
   );
 }
 
 type SourceProps = {
-  readonly source: NonNullable<Queues['source']>;
+  readonly source: NonNullable<QueuesDiagram['source']>;
   readonly hues: readonly string[];
   readonly layout: Layout;
 };
 
 /** The sender and its arithmetic: left of the rows, or in a narrow room above them. */
 function Source({ source, hues, layout: { isWide, left, width, yOf } }: SourceProps): ReactNode {
-  const say = useSay();
+  const words = useWords();
   const y = isWide ? (yOf(0) + yOf(hues.length - 1)) / 2 : 52;
   const [sender, sums] = isWide ? [66, 280] : [width - 70, 190];
   const pathTo = (row: number): string =>
@@ -214,13 +222,12 @@ function Source({ source, hues, layout: { isWide, left, width, yOf } }: SourcePr
             y={y + 40 * (at - (source.sums.length - 1) / 2)}
             size={28}
             room={234}
-            className="hued bold"
-          >
-            {say(sum)}
-          </Label>
+            className="term"
+            text={words(sum)}
+          />
         ))}
       </g>
-      <NodeBox of={source} x={sender} y={y} width={120} height={68} />
+      <NodeShape node={source.node} x={sender} y={y} width={120} height={68} />
     </>
   );
 }
@@ -229,20 +236,18 @@ function Idle({
   idle,
   layout: { width, height },
 }: {
-  readonly idle: NonNullable<Queues['idle']>;
+  readonly idle: NonNullable<QueuesDiagram['idle']>;
   readonly layout: Layout;
 }): ReactNode {
   const pitch = Math.min(READER + 8, width / 2 / idle.nodes.length);
   const [left, y] = [width - 4 - pitch * idle.nodes.length, height - IDLE / 2];
   return (
     <g className={hueOf(null)}>
-      <Label x={left - 10} y={y} anchor="end" room={left - 16} className="bold">
-        {useSay()(idle.why)}
-      </Label>
+      <Label x={left - 10} y={y} room={left - 16} className="bold end" size={24} text={useWords()(idle.why)} />
       {idle.nodes.map((each, at) => (
-        <NodeBox
-          key={each.node}
-          of={each}
+        <NodeShape
+          key={each}
+          node={each}
           x={left + pitch * (at + 0.5)}
           y={y}
           width={pitch - 8}

@@ -1,0 +1,2 @@
+/** A diagram of more servers, routers or rows could not be read. */
+export const DRAWN_MAX = 16;
