@@ -68,7 +68,7 @@ async function solve(session: OpenSession, { task }: LessonStep, { solution = []
 describe.each(course.map((lesson) => [lesson.id, lesson] as const))('%s', (_id, lesson) => {
   const { steps, title } = lesson;
 
-  test('names its subject, has a question that the run answers, and ends with a task’s summary or with sliders', () => {
+  test('names its subject, has a question that the run answers, and ends at its sliders with a summary or a question', () => {
     const [subject = ''] = title.en.toLowerCase().split(/[:’ ]/);
     expect(textInLanguage('en', steps[0]!.says).toLowerCase()).toContain(subject);
     const choices = steps.flatMap(({ question }) => question?.choices ?? []);
@@ -76,7 +76,8 @@ describe.each(course.map((lesson) => [lesson.id, lesson] as const))('%s', (_id, 
     expect(choices.filter(({ correct, facts }) => correct ?? !facts)).toEqual([]);
     const [en, zh] = (['en', 'zh'] as const).map((language) => textInLanguage(language, steps.at(-1)!.says));
     const sumsUp = en!.includes('In short:') && zh!.includes('小结：');
-    const invites = en!.endsWith('?') && zh!.endsWith('？') && slidersOf(scenarioOf(lesson)).length > 0;
+    const invites = en!.endsWith('?') && zh!.endsWith('？');
+    expect(slidersOf(scenarioOf(lesson))).not.toEqual([]);
     expect(steps.some(({ task }) => task) ? sumsUp : invites).toBe(true);
   });
 

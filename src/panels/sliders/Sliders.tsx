@@ -29,7 +29,8 @@ export function Sliders({ session }: { readonly session: Session }): ReactNode {
     const value = parameter ? readValue(slider, parameter.default) : null;
     if (!parameter || value === null) return [];
     const props = { session, slider, parameter, value, hue: slider.hue ?? at + 1, isLocked: !isFree(slider.setting) };
-    return <SliderField key={`${slider.setting} ${slider.item}`} {...props} />;
+    const Field = slider.choices ? SwitchField : SliderField;
+    return <Field key={`${slider.setting} ${slider.item}`} {...props} />;
   });
   if (isHidden || fields.length === 0) return null;
   return (
@@ -72,6 +73,30 @@ type FieldProps = {
   readonly hue: number;
   readonly isLocked: boolean;
 };
+
+function SwitchField({ session, slider, parameter, value, isLocked }: FieldProps): ReactNode {
+  const language = useLanguage();
+  const id = useId();
+  const { held, move } = useDrag(session, slider, parameter);
+  return (
+    <div className="slider" role="group" aria-labelledby={id}>
+      <span id={id}>{slider.label?.[language]}</span>
+      <div className="sliderchoices">
+        {slider.choices?.map(({ label }, at) => (
+          <button
+            key={at}
+            type="button"
+            aria-pressed={at === (held ?? value)}
+            disabled={isLocked}
+            onClick={() => move(at)}
+          >
+            {label[language]}
+          </button>
+        ))}
+      </div>
+    </div>
+  );
+}
 
 function SliderField({ session, slider, parameter, value, hue, isLocked }: FieldProps): ReactNode {
   const text = useText();

@@ -23,7 +23,8 @@ describe.each(builtinScenarios.filter((scenario) => slidersOf(scenario).length >
   const sliders = slidersOf(scenario);
 
   test('has sliders that a file could have, each with a label', () => {
-    expect(validated(slidersSchema, sliders, 'sliders').filter(({ label }) => !label?.en || !label.zh)).toEqual([]);
+    const numbers = sliders.map(({ choices: _choices, ...rest }) => rest);
+    expect(validated(slidersSchema, numbers, 'sliders').filter(({ label }) => !label?.en || !label.zh)).toEqual([]);
   });
 
   test.each(sliders)('$setting holds its default, and runs at both ends', (slider) => {

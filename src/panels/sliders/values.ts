@@ -37,13 +37,15 @@ export function listStops(slider: Slider, { type }: Pick<Parameter, 'type'>, own
 }
 
 /** The number that a slider shows of a setting's value; null if there is none. The last item of a list repeats. */
-export function readValue({ item = 0 }: Slider, value: Json): number | null {
+export function readValue({ item = 0, choices }: Slider, value: Json): number | null {
+  if (choices) return choices.findIndex((choice) => choice.value === value);
   const one = Array.isArray(value) ? (value[item] ?? value.at(-1)) : value;
   return typeof one === 'number' ? one : null;
 }
 
 /** A setting's value with the slider's number in it. */
-export function writeValue({ item }: Slider, before: Json, value: number): Json {
+export function writeValue({ item, choices }: Slider, before: Json, value: number): Json {
+  if (choices) return choices[value]!.value;
   if (!Array.isArray(before)) return value;
   const length = Math.max(before.length, (item ?? 0) + 1);
   return Array.from({ length }, (_, at): Json => (at === (item ?? at) ? value : (before[at] ?? before.at(-1))));
@@ -63,7 +65,13 @@ const formats: { readonly [quantity in Quantity]: (value: number) => string } = 
   },
 };
 
-export function formatValue({ unit }: Slider, parameter: Parameter, value: number, language: 'en' | 'zh'): string {
+export function formatValue(
+  { unit, choices }: Slider,
+  parameter: Parameter,
+  value: number,
+  language: 'en' | 'zh',
+): string {
+  if (choices) return choices[value]?.label[language] ?? '';
   if (unit) {
     const gap = /^[/%×]|^$/.test(unit[language]) ? '' : ' ';
     return formatNumber(tidy(value / (unit.size ?? 1))) + gap + unit[language];

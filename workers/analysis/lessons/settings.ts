@@ -5,6 +5,7 @@ import type { Parameter } from '../../core/model/scenario.ts';
 import { writeDuration } from '../../core/model/time.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
+import { linkOfCost } from '../../io/scenarios/general-settings.ts';
 import { findParameter } from '../../io/scenarios/settings.ts';
 import { declaring, presentValue } from '../../io/scenarios/short/source.ts';
 import { fileError } from '../../io/text/file-error.ts';
@@ -24,7 +25,7 @@ function valuesOfLinks({ links }: Topology, key: string): readonly Json[] {
 /** A setting whose default is the value in the lesson's run; null where the run has no single value. */
 export function settingIn({ scenario, registry }: Runnable, name: string): Parameter {
   const parameter = findParameter(declaring(scenario, [name], registry), name);
-  if (scenario.parameters.includes(parameter)) return parameter;
+  if (scenario.parameters.includes(parameter) || linkOfCost(scenario.topology, name)) return parameter;
   const linkKey = linkKeyOf(name);
   if (!linkKey) return { ...parameter, default: presentValue(scenario, name, registry) };
   const values = valuesOfLinks(scenario.topology, linkKey);

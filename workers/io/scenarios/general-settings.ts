@@ -3,6 +3,7 @@ import { LINKS, linkSettings } from '../../core/model/parameter.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Parameter, ProcessSpec, Scenario } from '../../core/model/scenario.ts';
 import { defaultsOf } from '../../core/model/setting.ts';
+import type { LinkSpec, Topology } from '../../core/model/topology.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { InputError } from '../text/input-error.ts';
 
@@ -24,6 +25,17 @@ export const loadParameter: Parameter = {
 };
 
 export const generalParameters: readonly Parameter[] = [loadParameter, ...linkParameters];
+
+/** The link whose routing cost is named so: `links.u-w.cost`. */
+export function linkOfCost({ links }: Topology, name: string): LinkSpec | undefined {
+  return links.find(({ id }) => name === `links.${id}.cost`);
+}
+
+/** The routing cost of one link, in both directions. */
+export function costParameter(topology: Topology, name: string): Parameter | undefined {
+  const link = linkOfCost(topology, name);
+  return link && { name, type: 'integer', minimum: 1, maximum: 65_535, default: link.directions[0].cost, sets: [] };
+}
 
 /** The settings that put a process under this load; null if its protocol does not know its capacity. */
 function settingsAtLoad({ protocol, config }: ProcessSpec, load: number, registry: Registry): JsonObject | null {

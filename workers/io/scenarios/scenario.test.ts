@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import type { ProtocolEntry } from '../../core/model/protocol.ts';
 import type { Parameter, Scenario } from '../../core/model/scenario.ts';
+import type { LinkSpec } from '../../core/model/topology.ts';
 import { ringEntry, ringScenario } from '../../dev/testing/ring.ts';
 import { parseJson } from '../text/json-text.ts';
 import * as builtin from '../../protocols/registry.ts';
@@ -245,6 +246,13 @@ describe('settings', () => {
   test('a comma makes a list, a unit makes nanoseconds', () => {
     expect(typed('burst', '3, 4,5').processes[0]?.config).toEqual({ burst: [3, 4, 5] });
     expect(typed('pause', '250ms').parameters[3]?.default).toBe(250_000_000);
+  });
+
+  test('links.ID.cost changes both directions of that link alone', () => {
+    const [{ id }, ...others] = scenario.topology.links as [LinkSpec, ...LinkSpec[]];
+    const [changed, ...rest] = typed(`links.${id}.cost`, '7').topology.links;
+    expect([changed!.directions.map(({ cost }) => cost), rest]).toEqual([[7, 7], others]);
+    expect(complaint(() => typed(`links.${id}.cost`, '0'))).toContain('at least 1');
   });
 
   test('a seed and bug switches are laid over the scenario', () => {

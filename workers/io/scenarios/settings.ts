@@ -8,7 +8,7 @@ import { endOfLoad } from '../../core/model/trace.ts';
 import { horizonAfter } from './horizon.ts';
 import { checkConfiguration, checkSimulated } from './configuration.ts';
 import { exchanged } from './exchange.ts';
-import { generalParameters, loadParameter, showing, withLoad } from './general-settings.ts';
+import { costParameter, generalParameters, linkOfCost, loadParameter, showing, withLoad } from './general-settings.ts';
 import { grown } from './grown.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { nearest } from '../text/nearest.ts';
@@ -23,7 +23,7 @@ export type Overrides = Pick<OpenRequest, 'seed' | 'set' | 'bugs'>;
 /** @throws InputError for a name that is neither a parameter of the scenario nor a general one */
 export function findParameter(scenario: Scenario, name: string): Parameter {
   const all = [...scenario.parameters, ...generalParameters];
-  const parameter = all.find((candidate) => candidate.name === name);
+  const parameter = all.find((candidate) => candidate.name === name) ?? costParameter(scenario.topology, name);
   if (parameter) return parameter;
   const known = scenario.parameters.map((candidate) => candidate.name);
   const meant = nearest(
@@ -70,6 +70,14 @@ function withParameter(scenario: Scenario, name: string, value: Json, registry: 
   const parameter = findParameter(scenario, name);
   checkParameterValue(parameter, value, new Set(scenario.topology.nodes.map(({ id }) => id)), name);
   if (parameter === loadParameter) return withLoad(scenario, Number(value), registry);
+  const link = linkOfCost(scenario.topology, name);
+  if (link) {
+    const links = scenario.topology.links.with(
+      scenario.topology.links.indexOf(link),
+      withDirections(link, { cost: Number(value) }),
+    );
+    return { ...scenario, topology: { ...scenario.topology, links } };
+  }
   if (generalParameters.includes(parameter)) {
     const parameters = showing(scenario.parameters, LINKS, { [parameter.sets[0]!.config]: value });
     return { ...scenario, parameters, topology: linked(scenario.topology, parameter, value) };

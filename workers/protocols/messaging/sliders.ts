@@ -1,6 +1,6 @@
 import type { FamilySliders, Slider } from '../../core/model/presentation/slider.ts';
 import { MICROSECOND, MILLISECOND } from '../../core/model/time.ts';
-import { slider } from '../shared/scenarios/slider.ts';
+import { choice, slider } from '../shared/scenarios/slider.ts';
 
 const perSecond = { en: '/s', zh: '条/秒' };
 
@@ -18,6 +18,14 @@ const distance: Slider = {
 const rate: Slider = { setting: 'rate', label: { en: 'Rate', zh: '发送速率' }, from: 2, to: 40, unit: perSecond };
 const loss: Slider = { setting: 'loss', label: { en: 'Loss', zh: '丢包率' }, from: 0, to: 0.6, step: 0.05 };
 const room: Slider = { setting: 'room', label: { en: 'Queue', zh: '队列长度' }, from: 1, to: 100 };
+
+const manner = choice(
+  'manner',
+  'The sender',
+  '发送方',
+  ['synchronous', 'waits for the answer', '等待应答'],
+  ['asynchronous', 'goes on', '不等待'],
+);
 
 const timeOf = (node: string, item: number): Slider => ({
   setting: 'handling',
@@ -41,10 +49,14 @@ export const sliders: FamilySliders = {
     { setting: 'retries', label: { en: 'Retries', zh: '重传次数' }, from: 0, to: 5, step: 1, hue: 2 },
   ],
   // At a higher loss, no pattern delivers.
-  'message-patterns': [{ ...loss, to: 0.5 }],
+  'message-patterns': [{ ...loss, to: 0.5 }, manner],
   // At a higher rate, what a sender has held back overflows even the quick receivers when it stops waiting.
   'message-who-waits': [{ ...rate, to: 20 }, timeOf('H', 3), room],
-  'message-slow-subscriber': [{ ...rate, from: 5, to: 100 }, timeOf('print', 2), room],
+  'message-slow-subscriber': [
+    { ...rate, from: 5, to: 100 },
+    { ...timeOf('print', 2), label: { en: 'print needs', zh: '打印用时' } },
+    room,
+  ],
   'message-wait-or-send': [size, bandwidth, distance],
   'message-layers': [
     { setting: 'lose', label: { en: 'Lost segment', zh: '丢失的报文段' }, from: 1, to: 6, step: 1, hue: 3 },

@@ -3,6 +3,10 @@ import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import { slider } from '../shared/scenarios/slider.ts';
 
 export const sliders: FamilySliders = {
+  'routing-textbook': [
+    slider('links.u-w.cost', 'Cost of u–w', 'u–w 的代价', 1, 9, 1),
+    slider('links.w-z.cost', 'Cost of w–z', 'w–z 的代价', 1, 9, 1),
+  ],
   'routing-two-ways': [
     {
       setting: 'spfInitial',

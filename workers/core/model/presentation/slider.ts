@@ -22,6 +22,8 @@ export type Slider = {
   readonly unit?: InEachLanguage & { readonly size?: number };
   /** Which of `--slider-1` to `--slider-3` colours it, so that two can share a formula's term. Default: its place. */
   readonly hue?: 1 | 2 | 3;
+  /** Makes it a switch, whose numbers are the places of these values. Only the families' lists have switches. */
+  readonly choices?: readonly { readonly value: string; readonly label: InEachLanguage }[];
 };
 
 /**
