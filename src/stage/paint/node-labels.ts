@@ -8,11 +8,12 @@ import type { BlockSize } from '../scene/block.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
 import { AROUND } from './insets.ts';
 import { around, measureText } from '../labels/forms.ts';
-import { withPlaces, type LabelForm, type Label, type LabelMap } from '../labels/place.ts';
+import { gapTo, withPlaces, type LabelForm, type Label, type LabelMap } from '../labels/place.ts';
 
 /** The gaps to a node (px). A block leaves room for an outline around several nodes to pass. */
 const GAPS = { line: [7, 1, 13, 26], block: [13, 1, 26] };
 const HALO = 2;
+const CLEARLY_NEARER = 6;
 
 type NodeForm = LabelForm & { readonly words: NodeWords; readonly lower: number };
 type NodeLabel = Omit<Label, 'forms'> & { readonly node: NodeMark; readonly forms: readonly NodeForm[] };
@@ -47,7 +48,17 @@ function listForms(node: NodeMark, words: NodeWords | null, scene: Scene, side: 
   const shorter = shorten(node, words);
   // Rather than lie across a link, a name or a table is shortened, and a block gives up its spare room.
   const mustClearLines = words.block ? !words.block.isTight : shorter?.value === words.value;
-  return [{ ...size, places, words, lower, mustClearLines }, ...listForms(node, shorter, scene, side)];
+  const usual = { ...size, places, words, lower, mustClearLines };
+  const clearlyOwn = {
+    ...usual,
+    places: (earlier: LabelMap) => places(earlier).filter((at) => isClearlyOf(node, { ...at, ...size }, scene)),
+  };
+  // In a column of discs, words between two could be either's. They rather lie across the links.
+  return [...(scene.lanes && node.round ? [clearlyOwn] : []), usual, ...listForms(node, shorter, scene, side)];
+}
+
+function isClearlyOf(node: NodeMark, label: Box, { nodes }: Scene): boolean {
+  return nodes.every((other) => other === node || gapTo(label, other) >= gapTo(label, node) + CLEARLY_NEARER);
 }
 
 /** The area of the ring around the selected node, for labels to avoid. None if the node's box includes the ring. */
