@@ -254,7 +254,7 @@ describe('the repository', () => {
     const exported = /^export (?:declare |abstract |async )*(?:const|function\*?|class|type|interface) (\w+)/gm;
     // The page, the sandbox, `npm run bench` and the package's users find these files by their names.
     const isEntry =
-      /\/(view|stage-views|sliders|controls|pseudocode|scenarios|(eager-)?text\.\w+|(guest|bench)\/main)\.ts$|\.page\.tsx?$|^workers\/library\//;
+      /\/(view|stage-views|sliders|node-names|controls|pseudocode|scenarios|(eager-)?text\.\w+|(guest|bench)\/main)\.ts$|\.page\.tsx?$|^workers\/library\//;
     const dead = program
       .filter((file) => !isTest(file.path) && !isEntry.test(file.path))
       .flatMap((file) =>

@@ -18,8 +18,8 @@ function runOf(id: string, milliseconds: number, set: JsonObject = {}, done: Add
   return run(scenario, milliseconds * MILLISECOND, done);
 }
 
-function shownIn<Kind extends Diagram['kind']>({ kernel }: Run, kind: Kind) {
-  const { diagrams = [] } = kernel.folds.chartReading(kernel.world, kernel.worldView);
+function shownIn<Kind extends Diagram['kind']>({ kernel }: Run, kind: Kind, time?: number) {
+  const { diagrams = [] } = kernel.folds.chartReading(kernel.world, kernel.worldView, time);
   return diagrams.findLast((each): each is Extract<Diagram, { kind: Kind }> => each.kind === kind)!;
 }
 
@@ -82,11 +82,9 @@ test('smooth round-robin has the credits and the order of nginx’s example', ()
 });
 
 test('a router’s map keeps a cut link until the news has come, and its route until it has computed', () => {
+  const cut = at(11_040 * MILLISECOND, { kind: 'cut', link: 'A-C' });
   const mapsAt = (milliseconds: number) =>
-    shownIn(
-      runOf('routing-two-ways', milliseconds, {}, [at(11_040 * MILLISECOND, { kind: 'cut', link: 'A-C' })]),
-      'maps',
-    ).routers;
+    shownIn(runOf('routing-two-ways', milliseconds, {}, [cut]), 'maps', milliseconds * MILLISECOND).routers;
   const outdatedAt = (milliseconds: number) =>
     mapsAt(milliseconds)
       .flatMap(({ node, links }) => (links.some(({ state }) => state !== 'right') ? [node] : []))
@@ -97,6 +95,14 @@ test('a router’s map keeps a cut link until the news has come, and its route u
     mapsAt(milliseconds)
       .find(({ node }) => node === 'A')!
       .routes.find(({ to }) => to === 'B');
+  const computed = notes(runOf('routing-two-ways', 11_500, {}, [cut]), 'link-state.spf-longer').find(
+    ({ args }) => args['node'] === 'A',
+  )!;
+  expect([11_039, 11_100, 11_500].map((time) => mapsAt(time)[0]!.computesIn)).toEqual([
+    null,
+    computed.time - 11_100 * MILLISECOND,
+    null,
+  ]);
   expect(routeAt(11_100)).toMatchObject({ via: ['C'], cost: 20, isStale: true });
   expect(routeAt(11_500)).toMatchObject({ via: ['D'], cost: 30, isStale: false });
 });

@@ -23,6 +23,10 @@ export async function importEagerTexts(language: Language): Promise<Texts> {
   return language === 'en' ? eagerTexts : (await importChinese()).eagerTexts;
 }
 
+export async function importNodeNames(language: Language): Promise<Texts> {
+  return language === 'en' ? {} : (await importChinese()).nodeNames;
+}
+
 export async function importDeferredTexts(language: Language): Promise<Texts> {
   const load = language === 'en' ? () => import('./deferred-texts.ts') : () => import('./deferred-chinese.ts');
   return (await importWithRetry(load)).deferredTexts;

@@ -4,7 +4,13 @@ import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import { preferences, type Language } from '../preferences/preferences.ts';
 import type { RunFacts } from '../../../workers/service/contract.ts';
 import { adoptAlgorithm, folderOfProtocol, loadAppearances } from '../protocols/appearance.ts';
-import { eagerTexts, importDeferredTexts, importEagerTexts, importProtocolTexts } from './catalogue.ts';
+import {
+  eagerTexts,
+  importDeferredTexts,
+  importEagerTexts,
+  importNodeNames,
+  importProtocolTexts,
+} from './catalogue.ts';
 import type { RuntimeKey, TextKey } from './keys.ts';
 import {
   listVariants,
@@ -63,7 +69,10 @@ let wanted: Language = 'en';
 type Part = (language: Language) => Promise<Texts>;
 
 /** The requested parts of the texts, by name, so that another language can load the same parts. */
-const parts = new Map<string, Part>([['eager', importEagerTexts]]);
+const parts = new Map<string, Part>([
+  ['eager', importEagerTexts],
+  ['node names', importNodeNames],
+]);
 
 /**
  * For drawings outside React: calls back after each change of language, and when more texts have loaded.

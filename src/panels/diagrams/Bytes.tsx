@@ -115,12 +115,15 @@ function Link({ diagram, size, margin }: Props & { readonly margin: number }): R
         room={end - start + 2 * arrow + 20}
         text={text('diagrams.only-bytes')}
       />
-      {(arrow ? (['encode', 'decode'] as const) : []).map((step, at) => {
-        const x = at === 0 ? margin : size.width - margin - arrow + 14;
+      {(['encode', 'decode'] as const).map((step, at) => {
+        const length = arrow || 80;
+        const x = at === 0 ? margin : size.width - margin - length + 14;
+        // Without room beside the link, the arrows stand above it.
+        const above = arrow ? y : y - 34;
         return (
           <g key={step}>
-            <path className="arrow" d={`M${x} ${y}h${arrow - 14}m-11 -7l11 7l-11 7`} />
-            <Label x={x + arrow / 2 - 8} y={y - 26} text={text(`diagrams.${step}`)} />
+            <path className="arrow" d={`M${x} ${above}h${length - 14}m-11 -7l11 7l-11 7`} />
+            <Label x={x + length / 2 - 8} y={above - 26} room={length - 8} text={text(`diagrams.${step}`)} />
           </g>
         );
       })}
@@ -142,6 +145,9 @@ function Row({ format: { name, length, bytes, schema, onLink }, size, height, is
   const top = (height - lines * line) / 2;
   const shown = bytes.slice(0, lines * perLine);
   const end = left + pitch * Math.min(perLine, shown.length);
+  const below = top + lines * line + 26;
+  const beside = size.width - end > 480 && { x: end + 156, y: height / 2, room: size.width - end - 190 };
+  const schemaPlace = beside || (below + 12 < height && { x: 20, y: below, room: size.width - 40 });
   const count = text('diagrams.bytes', { count: length });
   return (
     <>
@@ -191,14 +197,8 @@ function Row({ format: { name, length, bytes, schema, onLink }, size, height, is
           text={text('diagrams.on-link', { count: onLink })}
         />
       ) : null}
-      {schema && size.width - end > 480 ? (
-        <Label
-          className="quiet start"
-          x={end + 156}
-          y={height / 2}
-          room={size.width - end - 190}
-          text={text('diagrams.schema', { schema })}
-        />
+      {schema && schemaPlace ? (
+        <Label className="quiet start" {...schemaPlace} text={text('diagrams.schema', { schema })} />
       ) : null}
     </>
   );

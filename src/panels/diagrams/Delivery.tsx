@@ -6,7 +6,7 @@ import { useText } from '../../base/i18n/text.ts';
 import type { LinkAt } from '../../run/state/types.ts';
 import { textWidth, type Point } from '../../stage/layout/geometry.ts';
 import { classes } from '../../stage/scene/classes.ts';
-import { axisEnd } from './delay-terms.ts';
+import { axisEnd } from './formulas.ts';
 import { layOut, type Box, type Layout } from './delivery-layout.ts';
 import { nameOf, NodeShape, Packets, Wire } from './network.tsx';
 import { useNow } from './now.ts';

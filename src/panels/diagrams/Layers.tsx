@@ -1,5 +1,5 @@
 import { useCallback, type ReactNode } from 'react';
-import type { Layer, PacketDetail } from '../../../workers/service/contract.ts';
+import type { PacketDetail } from '../../../workers/service/contract.ts';
 import { maxBy } from '../../../workers/core/util/list.ts';
 import { useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -107,7 +107,7 @@ function spell(bytes: Uint8Array): string {
 }
 
 type ContentProps = {
-  readonly layers: readonly Layer[];
+  readonly layers: PacketDetail['layers'];
   readonly bytes: Uint8Array;
   readonly size: Size;
   readonly below: readonly [number, number];
@@ -121,9 +121,10 @@ function Content({ layers, bytes, size, below: [from, until] }: ContentProps): R
   return (
     <g className="k-blue">
       <path className="funnel" d={`M20 104H${size.width - 24}L${until} ${CONTENT + 3}H${from}z`} />
-      {shown.map(({ offset, length, fields }, at) => {
+      {shown.map(({ spelling, offset, length, fields }, at) => {
         const spelled = spell(bytes.subarray(offset, offset + length));
-        const name = fields.find(({ meaning }) => meaning)?.meaning ?? '';
+        const meaning = fields.find((field) => field.meaning)?.meaning;
+        const name = shown.length > 1 ? `${spelling} ${meaning ?? ''}` : (meaning ?? '');
         return (
           <g key={offset} className="tile is-hollow" transform={`translate(${20 + at * width})`}>
             <rect y={20} width={width - 4} height={84} rx={10} />

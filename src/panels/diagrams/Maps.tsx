@@ -1,9 +1,12 @@
 import { use, type ReactNode } from 'react';
 import type { MapsDiagram } from '../../../workers/core/model/presentation/diagram.ts';
+import { positionAt, type Flight } from '../../../workers/core/model/packet.ts';
+import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import type { NodeSpec } from '../../../workers/core/model/topology.ts';
+import { isObject } from '../../../workers/core/util/json.ts';
+import { formatDuration } from '../../base/i18n/format.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { useText } from '../../base/i18n/text.ts';
-import type { Frame } from '../../run/state/types.ts';
 import { between, type Point } from '../../stage/layout/geometry.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { Host, isUp } from './network.tsx';
@@ -11,7 +14,7 @@ import { useNow } from './now.ts';
 import { Card, Label, Sheet, type DiagramProps } from './Sheet.tsx';
 
 /** The size of one router's card, the gap between two, and the box of the middles of its nodes. */
-const [WIDTH, HEIGHT, GAP] = [270, 250, 12];
+const [WIDTH, HEIGHT, GAP] = [270, 268, 12];
 const MAP = { left: 34, top: 62, width: 202, height: 124 };
 /** A map of more links has no room for their costs, and one of more nodes none for their names. */
 const [COSTS_MAX, NAMES_MAX] = [6, 7];
@@ -21,6 +24,9 @@ type Router = MapsDiagram['routers'][number];
 /** Each router's own map, marked while it differs from the network. The mark names the destination whose route is shown. */
 export function Maps({ diagram, view, width, height }: DiagramProps<MapsDiagram>): ReactNode {
   const { frame, awaited } = useNow();
+  const news = frame.flights.flatMap(({ message, flight }) =>
+    isObject(message) && message['kind'] === diagram.news ? flight : [],
+  );
   const to = awaited === 'prediction' ? undefined : view.mark?.toString();
   const routers = view.nodes?.flatMap((id) => diagram.routers.filter(({ node }) => node === id)) ?? diagram.routers;
   if (routers.length === 0) return null;
@@ -37,9 +43,12 @@ export function Maps({ diagram, view, width, height }: DiagramProps<MapsDiagram>
           key={router.node}
           transform={`translate(${(at % columns) * (WIDTH + GAP) + GAP / 2} ${Math.floor(at / columns) * (HEIGHT + GAP) + GAP / 2})`}
         >
-          <RouterCard router={router} to={to}>
-            <SmallMap router={router} frame={frame} places={places} />
-          </RouterCard>
+          <RouterCard
+            router={router}
+            to={to}
+            news={news.filter((flight) => flight.to === router.node)}
+            places={places}
+          />
         </g>
       ))}
     </Sheet>
@@ -71,16 +80,18 @@ function placeNodes(nodes: readonly NodeSpec[]): ReadonlyMap<string, Point> {
   );
 }
 
-type CardProps = { readonly router: Router; readonly to: string | undefined; readonly children: ReactNode };
+type CardProps = {
+  readonly router: Router;
+  readonly to: string | undefined;
+  /** The messages on their way to this router that may change its map. */
+  readonly news: readonly Flight[];
+  readonly places: ReadonlyMap<string, Point>;
+};
 
-function RouterCard({ router, to, children }: CardProps): ReactNode {
-  const [text, names] = [useText(), use(NamesContext)];
-  const { node, links, routes } = router;
-  const isRunning = isUp(useNow(), node);
+function RouterCard(props: CardProps): ReactNode {
+  const [text, names, now] = [useText(), use(NamesContext), useNow()];
+  const { node, links } = props.router;
   const isOutdated = links.some(({ state }) => state !== 'right');
-  const route = routes.find((each) => each.to === to);
-  const key = route?.isStale ? 'old-route' : route?.via.join() === to ? 'direct-route' : 'route';
-  const way = route ? text(`diagrams.${key}`, route, names) : text('diagrams.no-route', { to: to ?? '' }, names);
   return (
     <Host
       node={node}
@@ -91,43 +102,60 @@ function RouterCard({ router, to, children }: CardProps): ReactNode {
       <Label
         x={14}
         y={24}
-        size={22}
         room={WIDTH - (isOutdated ? 130 : 28)}
         className="bold start"
         text={text('diagrams.map', { node }, names)}
       />
       {isOutdated ? (
-        <Label
-          x={WIDTH - 14}
-          y={24}
-          size={22}
-          room={100}
-          className="warned bold end"
-          text={text('diagrams.outdated')}
-        />
+        <Label x={WIDTH - 14} y={24} room={100} className="warned bold end" text={text('diagrams.outdated')} />
       ) : null}
-      {isRunning ? children : null}
-      {isRunning && to !== undefined && to !== node ? (
-        <Label
-          x={WIDTH / 2}
-          y={HEIGHT - 22}
-          size={22}
-          room={WIDTH - 16}
-          className={route?.isStale ? 'warned bold' : ''}
-          text={way}
-        />
+      {isUp(now, node) ? (
+        <>
+          <SmallMap {...props} />
+          <Foot {...props} />
+        </>
       ) : null}
     </Host>
   );
 }
 
-type MapProps = { readonly router: Router; readonly frame: Frame; readonly places: ReadonlyMap<string, Point> };
+/** The route, and what it waits for: news, or the end of the wait before computing. */
+function Foot({ router: { node, routes, computesIn }, to, news }: CardProps): ReactNode {
+  const [text, names, { awaited }] = [useText(), use(NamesContext), useNow()];
+  const route = routes.find((each) => each.to === to);
+  const key = route?.isStale ? 'old-route' : route?.via.join() === to ? 'direct-route' : 'route';
+  const way = route ? text(`diagrams.${key}`, route, names) : text('diagrams.no-route', { to: to ?? '' }, names);
+  const time = computesIn === null ? null : formatDuration(Math.ceil(computesIn / MILLISECOND) * MILLISECOND);
+  const waits = time === null || awaited === 'prediction' ? '' : text('diagrams.computes', { time });
+  const next = news[0] ? text('diagrams.news', { from: news[0].from }, names) : waits;
+  const hasWay = to !== undefined && to !== node;
+  const line = { x: WIDTH / 2, room: WIDTH - 16 };
+  return (
+    <>
+      {hasWay ? <Label {...line} y={HEIGHT - 48} className={route?.isStale ? 'warned bold' : ''} text={way} /> : null}
+      <Label {...line} y={HEIGHT - 20} className="term k-orange" text={next} />
+    </>
+  );
+}
 
-function SmallMap({ router, frame, places }: MapProps): ReactNode {
-  const names = use(NamesContext);
+/** The first link of the route is drawn over the map, also where the map no longer has it. */
+function SmallMap({ router, to, news, places }: CardProps): ReactNode {
+  const [names, { frame, time }] = [use(NamesContext), useNow()];
+  const route = router.routes.find((each) => each.to === to);
+  const own = places.get(router.node)!;
   const hasNames = places.size <= NAMES_MAX;
   return (
     <>
+      {route?.via.map((node) => {
+        const { x, y } = places.get(node) ?? own;
+        return (
+          <path
+            key={node}
+            className={classes('firsthop', { stale: route.isStale })}
+            d={`M${own.x} ${own.y}L${x} ${y}`}
+          />
+        );
+      })}
       {router.links.map(({ link, cost, state }) => {
         const [a, b] = frame.links.find(({ spec }) => spec.id === link)?.spec.ends.map((end) => places.get(end)) ?? [];
         return a && b ? (
@@ -138,6 +166,10 @@ function SmallMap({ router, frame, places }: MapProps): ReactNode {
             ) : null}
           </g>
         ) : null;
+      })}
+      {news.map((flight, at) => {
+        const { x, y } = between(places.get(flight.from) ?? own, own, positionAt(flight, time).head);
+        return <circle key={at} className="filled ringed k-orange" cx={x} cy={y} r={12} />;
       })}
       {[...places].map(([node, { x, y }]) => (
         <g key={node} className={classes({ ownnode: node === router.node })}>

@@ -1,7 +1,9 @@
-import type { ReactNode } from 'react';
+import { use, type ReactNode } from 'react';
 import type { QueueItem, QueueRow, QueuesDiagram } from '../../../workers/core/model/presentation/diagram.ts';
+import { NamesContext } from '../../base/i18n/names.ts';
 import { huesOf } from '../../base/ui/hues.ts';
 import { classes } from '../../stage/scene/classes.ts';
+import { withLocalNames } from '../../run/frames/local-names.ts';
 import { Host, NodeShape } from './network.tsx';
 import { useNow } from './now.ts';
 import { branchPath, Card, hueOf, Label, Moving, Sheet, useWords, widthWithin, type DiagramProps } from './Sheet.tsx';
@@ -12,7 +14,7 @@ const [TITLE, BAND, NOTES, ARROWS] = [40, 72, 32, 70];
 /** The height of the source where it stands above the rows, and of the idle readers below them. */
 const [SOURCE, IDLE] = [112, 84];
 const READER = 104;
-/** On a phone, the height that is left to the button in the top corner. */
+/** The room that is left to the button in a corner. */
 const CORNER = 44;
 
 type Layout = ReturnType<typeof layOut>;
@@ -126,17 +128,25 @@ function placeItems({ items, count, kept }: QueueRow, { left, right }: Layout, p
 
 type BandProps = { readonly row: QueueRow; readonly layout: Layout; readonly placed: ReturnType<typeof placeItems> };
 
-function Band({ row: { title, readers = [] }, layout: { left, right, title: place }, placed }: BandProps): ReactNode {
+function Band({
+  row: { title, readers = [], notes },
+  layout: { left, right, title: place },
+  placed,
+}: BandProps): ReactNode {
   const watches = placed.items.flatMap((from) =>
     placed.items.filter(({ id }) => from.watches?.includes(id)).map((to) => [from.x - 12, to.x + 12] as const),
   );
+  const words = useWords();
   const each = READER / Math.max(1, readers.length);
   return (
     <>
-      <Label {...place} size={24} text={useWords()(title)} />
+      <Label {...place} size={24} text={words(title)} />
       <Card x={(left + right) / 2} width={right - left} height={BAND} className="queueband" />
       {placed.omitted > 0 ? (
         <Label x={placed.omittedAt} size={22} room={58} className="quiet" text={`+${placed.omitted}`} />
+      ) : null}
+      {notes ? (
+        <Label x={right} y={BAND / 2 + 16} size={20} room={READER} className="quiet start" text={words(notes)} />
       ) : null}
       {watches.map(([from, to]) => (
         <path key={`${from} ${to}`} className="pointing" d={watchPath(from, to)} />
@@ -175,7 +185,13 @@ function Item({ item: { text, look, node }, note, width, isMarked, isInside }: I
         height={BAND - (isInside ? 8 : 18)}
         className={classes('queued', look, { marked: isMarked })}
       />
-      <Label y={isInside && note ? -13 : 0} room={width - 8} className={`${INK[look]} bold`} size={24} text={text} />
+      <Label
+        y={isInside && note ? -13 : 0}
+        room={width - 8}
+        className={`${INK[look]} bold`}
+        size={24}
+        text={withLocalNames(text, use(NamesContext))}
+      />
       <Label
         y={isInside ? 16 : BAND / 2 + 16}
         size={20}
@@ -240,7 +256,7 @@ function Idle({
   readonly layout: Layout;
 }): ReactNode {
   const pitch = Math.min(READER + 8, width / 2 / idle.nodes.length);
-  const [left, y] = [width - 4 - pitch * idle.nodes.length, height - IDLE / 2];
+  const [left, y] = [width - CORNER - pitch * idle.nodes.length, height - IDLE / 2];
   return (
     <g className={hueOf(null)}>
       <Label x={left - 10} y={y} room={left - 16} className="bold end" size={24} text={useWords()(idle.why)} />

@@ -4,7 +4,7 @@ import { SECOND } from '../../../workers/core/model/time.ts';
 import { formatCount, formatDuration, formatNumber } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { classes } from '../../stage/scene/classes.ts';
-import { formatSize } from './delay-terms.ts';
+import { expectedShare, formatSize } from './formulas.ts';
 import type { Box } from './delivery-layout.ts';
 import { linkBetween, NodeShape, Packets, Wire } from './network.tsx';
 import { useNow } from './now.ts';
@@ -47,9 +47,11 @@ function Panel({ diagram, width, height, mark }: Props): ReactNode {
   const { repeated, pending, bytes, delivered, overflowed } = diagram;
   const title: Term[] = [[words(diagram.title), 'term']];
   if (overflowed > 0) title.push(['·'], [text('diagrams.overflowed', { count: overflowed }), 'term is-bad']);
+  const loss = link?.state.directions[link.spec.ends.indexOf(sender.node)]?.loss ?? 0;
   const remarks = [
     delivered > 0 && text('diagrams.each', { size: formatSize(Math.round(bytes / delivered)) }),
     repeated > 0 && text('diagrams.repeated', { count: repeated }),
+    loss > 0 && delivered > 0 && text('diagrams.by-loss', { sum: expectedShare(loss, diagram.attempts) }),
     pending > 0 && text('diagrams.pending', { count: pending }),
   ];
   return (
@@ -81,7 +83,7 @@ function Panel({ diagram, width, height, mark }: Props): ReactNode {
             x={width / 2}
             y={height - 8 - (1.5 - at) * line}
             size={width > 800 ? 36 : 28}
-            room={width - 16}
+            room={width - 72}
           />
         </g>
       ))}

@@ -6,7 +6,7 @@ import { textWidth } from '../../stage/layout/geometry.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { sumOf } from '../delays/DelayParts.tsx';
 import { NothingYet } from '../shared/NothingYet.tsx';
-import { axisEnd, delayTerms } from './delay-terms.ts';
+import { axisEnd, delayTerms } from './formulas.ts';
 import { linkBetween, NodeShape, Wire } from './network.tsx';
 import { useNow } from './now.ts';
 import { Cross, Formula, Label, Sheet, sizeFor, type DiagramProps, useWords, type Size, type Term } from './Sheet.tsx';

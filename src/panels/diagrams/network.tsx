@@ -85,10 +85,10 @@ export function Host({ node, corner, className = '', children }: HostProps): Rea
   );
 }
 
-/** "Router R1", or the label alone for a node without a role. */
+/** "Router R1", or the label alone for a node without a role. A Chinese word is no number of a role, and stands alone too. */
 export function nameOf({ session }: Now, text: Translate, node: NodeId, role?: string): string {
   const label = sessionNames(session).node(node);
-  return role ? `${capital(text(runtimeKey(role)))} ${label}` : label;
+  return role && /\w/.test(label) ? `${capital(text(runtimeKey(role)))} ${label}` : label;
 }
 
 type NodeProps = Point & {

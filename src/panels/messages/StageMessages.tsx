@@ -2,6 +2,8 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { countMessages, isEventful, type MessageRow } from '../../../workers/core/model/presentation/messages.ts';
 import { useText } from '../../base/i18n/text.ts';
+import { withLocalNames } from '../../run/frames/local-names.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
 import { useMeasures } from '../../run/state/measures.ts';
 import { textWidth } from '../../stage/layout/geometry.ts';
 import { NothingYet } from '../shared/NothingYet.tsx';
@@ -32,7 +34,7 @@ export function StageMessages({ session, view, ...room }: StageViewProps): React
   if (all.length === 0) return <NothingYet session={session} view={view} />;
   const streamOf = (row: MessageRow): number => all.findIndex((other) => isSameStream(row, other));
   const hasTrails = all.length === 2 && all[0]!.ranges.some(({ cell }) => cell.trail);
-  const shares = all.length === 2 ? sharesOf(all[1]!) : '';
+  const shares = all.length === 2 ? withLocalNames(sharesOf(all[1]!), sessionNames(session)) : '';
   const sorted = all.toSorted((a, b) => streamOf(a) - streamOf(b));
   const { rows, tops, line } = stack(sorted, hasTrails, height - (shares ? MARGINS : 0));
   const hidden = sorted.filter((row) => row.role !== 'sends' && !rows.includes(row));

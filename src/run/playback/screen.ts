@@ -2,7 +2,9 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { BranchId, EventChunk } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import { onLanguage } from '../../base/i18n/text.ts';
 import { frameAt } from '../frames/frame.ts';
+import { frameNamer } from '../frames/local-names.ts';
 import type { ChunkCache } from '../frames/chunk-cache.ts';
 import type { LoadedEvents } from './travel.ts';
 import type { Frame, Playhead, SessionState } from '../state/types.ts';
@@ -28,11 +30,24 @@ export class Screen implements LoadedEvents {
   private drawn: Frame | null = null;
   /** Whether the playhead's chunk was fetched with the inspector panels of the node that is now watched. */
   private fresh = true;
+  private named: ReturnType<typeof frameNamer> = null;
+  private readonly stopNaming: () => void;
 
   constructor({ store, chunks, locate }: ScreenOptions) {
     this.store = store;
     this.chunks = chunks;
     this.locate = locate;
+    this.stopNaming = onLanguage(() => this.nameNodes());
+    this.nameNodes();
+  }
+
+  private nameNodes(): void {
+    const { id, topology } = this.store.getState().info.scenario;
+    const before = this.named;
+    this.named = frameNamer(id, topology.nodes);
+    if (!before === !this.named) return;
+    this.picture = null;
+    this.draw();
   }
 
   get playhead(): Playhead {
@@ -49,8 +64,9 @@ export class Screen implements LoadedEvents {
 
   frame(): Frame | null {
     const shown = this.shown ?? this.beginning;
-    if (shown) this.picture ??= frameAt(shown.chunk, shown.playhead);
-    return this.picture;
+    if (!shown || this.picture) return this.picture;
+    const frame = frameAt(shown.chunk, shown.playhead);
+    return (this.picture = this.named?.(frame) ?? frame);
   }
 
   chunk(): EventChunk | null {
@@ -74,6 +90,7 @@ export class Screen implements LoadedEvents {
 
   dispose(): void {
     this.listeners.clear();
+    this.stopNaming();
   }
 
   /** Drops the cached chunks and the current frame, to free their memory. */

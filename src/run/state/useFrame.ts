@@ -32,6 +32,7 @@ export function useFrame(session: Session, interval = INTERVAL): Frame | null {
     const changed = (next: Frame): boolean =>
       shown === null ||
       next.playhead.event !== shown.playhead.event ||
+      next.topology !== shown.topology ||
       next.panels !== shown.panels ||
       session.player.chunk() !== shownChunk;
     show();

@@ -1,5 +1,6 @@
 /** Draws queues as a few slots beside a node that is too small for a frame. */
 import type { Queue, QueueCell } from '../../../workers/core/model/presentation/view.ts';
+import type { DisplayNames } from '../../base/i18n/names.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { NodeMark } from '../scene/scene.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
@@ -50,7 +51,13 @@ export function firstVisibleCell(cells: readonly QueueCell[], slotsFitting: numb
 export type Beside = { readonly area?: Box; readonly caption?: TextLabel | undefined };
 
 /** Draws a worker's messages as cells. The captions replace them if several rows do not fit. */
-export function drawQueuesBeside(group: Group, queues: readonly Queue[], mark: NodeMark, room: Room): Beside[] {
+export function drawQueuesBeside(
+  group: Group,
+  queues: readonly Queue[],
+  mark: NodeMark,
+  room: Room,
+  labels: DisplayNames,
+): Beside[] {
   const { box, spec } = mark;
   const isRoomy = box.halfWidth > 12 && room.wide - box.halfWidth > 2.5 * PLACE;
   const isCrowded = queues.length > 1 && queues.length * ROW > room.high && queues.every(({ says }) => says);
@@ -88,7 +95,9 @@ export function drawQueuesBeside(group: Group, queues: readonly Queue[], mark: N
     const { says } = queue;
     const y = belowLink + (at - (queues.length - 1) / 2) * pitch - (says && !isCrowded ? 6 : 0);
     const caption =
-      says && isRoomy ? labelOf(isCrowded ? y : y + 22, translate(runtimeKey(says.key), says.args ?? {})) : undefined;
+      says && isRoomy
+        ? labelOf(isCrowded ? y : y + 22, translate(runtimeKey(says.key), says.args ?? {}, labels))
+        : undefined;
     if (isCrowded) return { caption };
     drawPlaces(group.append('g').attr('transform', `translate(${start} ${y})`), queue, slotsFitting, width, height);
     const slots = Math.min(slotsFitting, Math.max(queue.length, queue.cells.length, queue.room ?? 0));

@@ -8,6 +8,7 @@ import { drawTexts } from '../paint/placer.ts';
 import type { Box } from '../layout/geometry.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
 import { committedIn, logHuesIn, drawLogs, withStaleMark } from './logs.ts';
+import { labelsIn } from '../scene/node-status.ts';
 import { frameBadge } from '../scene/roles.ts';
 import { drawFramedQueues, widestLabelInColumn } from './framed-queues.ts';
 import { drawQueuesBeside, measureRoomBeside, type Beside } from './queue-places.ts';
@@ -31,6 +32,7 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
   return {
     draw(scene, { nodes }, width) {
       const states = new Map(nodes.map((node) => [node.spec.id, node]));
+      const names = labelsIn((id) => states.get(id));
       const committed = committedIn(nodes);
       hues = logHuesIn(nodes, hues);
       const groups = layer
@@ -68,7 +70,8 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
               { ...mark, spec: { ...mark.spec, label } },
               widestLabelInColumn(mark, scene.nodes),
             );
-          } else slots.set(this, drawQueuesBeside(group, queues, mark, measureRoomBeside(mark, scene.nodes, width)));
+          } else
+            slots.set(this, drawQueuesBeside(group, queues, mark, measureRoomBeside(mark, scene.nodes, width), names));
         });
       const beside = groups.nodes().flatMap((group) => slots.get(group) ?? []);
       const labels = beside.flatMap(({ caption }) => caption ?? []);

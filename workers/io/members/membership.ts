@@ -115,7 +115,8 @@ export function completeChanges(
     const node = {
       ...rest,
       id: nextName(id, new Set(known.map((each) => each.id))),
-      label: nextName(label, new Set(known.map((each) => each.label))),
+      // The page may have shown the original's label in another language.
+      label: nextName(known.find((each) => each.id === id)?.label ?? label, new Set(known.map((each) => each.label))),
     };
     const links = linksOfCopy(node.id, change.like, scenario, withAdded(network, changes));
     changes.push({ ...change, node }, ...links.map((link) => ({ kind: 'add-link', link }) as const));

@@ -79,7 +79,7 @@ export const texts = {
   'broker.lose.sentence_truncated':
     '<n>{node}</n> truncates its log and loses message <b>{number}</b> from <n>{origin}</n>: the new leader does not have it.',
   'broker.lose.sentence_overrun':
-    '<n>{node}</n> drops its message <b>{number}</b> for <b>{group}</b>: as far as it knows, that queue is at the high-water mark.',
+    '<n>{node}</n> drops its message <b>{number}</b> for <n>{group}</n>: as far as it knows, that queue is at the high-water mark.',
   'broker.lose.sentence_unwanted':
     '<n>{node}</n> drops its message <b>{number}</b>: it holds no subscription that matches it.',
   'broker.lose.sentence_unserved':

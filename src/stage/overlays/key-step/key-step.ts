@@ -4,8 +4,11 @@ import { positionAt } from '../../../../workers/core/model/packet.ts';
 import type { StageView } from '../../../../workers/core/model/presentation/stage-view.ts';
 import type { KeyStep } from '../../../../workers/service/contract.ts';
 import { messageLabel } from '../../../base/i18n/message-names.ts';
+import type { DisplayNames } from '../../../base/i18n/names.ts';
 import { currentLanguage } from '../../../base/i18n/text.ts';
 import { glyphOf, marksOf } from '../../../base/protocols/appearance.ts';
+import { withLocalNames } from '../../../run/frames/local-names.ts';
+import { sessionNames } from '../../../run/state/session-names.ts';
 import type { Frame, Session } from '../../../run/state/types.ts';
 import { along, alongside, around, measureText } from '../../labels/forms.ts';
 import { withPlaces, type LabelForm, type Label, type StageLine, type LabelPlace } from '../../labels/place.ts';
@@ -41,9 +44,9 @@ function sizeOf(text: string, scene: Scene) {
 }
 
 /** A label for each node of the step, with the latest thing that has happened there up to `event`. */
-function labelCauses(step: KeyStep | null, event: number, scene: Scene): StepLabel[] {
+function labelCauses(step: KeyStep | null, event: number, scene: Scene, names: DisplayNames): StepLabel[] {
   const past = step?.labels.filter((label) => label.event <= event);
-  const texts = new Map(past?.map(({ node, text }) => [node, text[currentLanguage()]]));
+  const texts = new Map(past?.map(({ node, text }) => [node, withLocalNames(text[currentLanguage()], names)]));
   return [...texts].slice(0, REPEATS_MAX).flatMap(([id, name]): StepLabel[] => {
     const node = scene.node(id);
     if (!node) return [];
@@ -164,7 +167,8 @@ function dimOthers(root: HTMLElement, step: KeyStep | null, scene: Scene): void 
   }
 }
 
-export function mountKeyStep(root: HTMLElement, layers: Layers, { store, player }: Session): DrawnLayer {
+export function mountKeyStep(root: HTMLElement, layers: Layers, session: Session): DrawnLayer {
+  const { store, player } = session;
   // The arrows pass below all labels, and the names lie above the packets.
   const below = select(layers.links).insert('g', '.linktexts').attr('class', 'stepmessages');
   const svg = select(layers.all)
@@ -189,7 +193,10 @@ export function mountKeyStep(root: HTMLElement, layers: Layers, { store, player 
       const hops = listHops(player.chunk()!, new Set(step?.packets), playhead.event, scene, hidden);
       const named = hops.length > NAMED_MAX ? [] : hops;
       const arrows = step?.way ? shapeWay(step.way, hops, scene) : named.map((hop) => shapeHop(hop, scene));
-      const labels = [...labelCauses(step, playhead.event, scene), ...labelArrows(arrows, scene)];
+      const labels = [
+        ...labelCauses(step, playhead.event, scene, sessionNames(session)),
+        ...labelArrows(arrows, scene),
+      ];
       return {
         labels,
         // A label would hide where an arrow leads.

@@ -130,6 +130,8 @@ export type ThroughputDiagram = Readonly<Record<Outcome, number>> & {
   /** The newest messages. */
   readonly messages: readonly { readonly number: number; readonly outcome: Outcome; readonly attempts: number }[];
   readonly repeated: number;
+  /** How often a message is sent at most. */
+  readonly attempts: number;
   /** The packets that the full queue of a link has dropped. */
   readonly overflowed: number;
   /** The bytes that were delivered within `time`. */
@@ -199,8 +201,12 @@ export type MappedLink = {
 /** Each router's own map of the network, and the routes by which it forwards. */
 export type MapsDiagram = {
   readonly kind: 'maps';
+  /** The kind of the messages that change a map. */
+  readonly news: string;
   readonly routers: readonly {
     readonly node: NodeId;
+    /** How long it still waits before it computes its routes from a changed map. */
+    readonly computesIn: Nanoseconds | null;
     readonly links: readonly MappedLink[];
     /** `isStale`: the route begins with a link that is no longer on the map. */
     readonly routes: readonly {
@@ -236,6 +242,8 @@ export type QueueRow = {
   /** The number of items, with those that are not listed. */
   readonly count: number;
   readonly readers?: readonly NodeId[];
+  /** What the notes are, in a row with `readers`. */
+  readonly notes?: TextRef;
   /** The row shows why the others change, and so waits while a lesson asks for a prediction. */
   readonly isReason?: true;
 };

@@ -55,7 +55,6 @@ export const whoseRequest: CourseLesson = {
       },
     },
     {
-      view: { kind: 'network' },
       says: { en: 'Make the balancer leave S2 out.', zh: '想办法让负载均衡器摘除 S2。' },
       do: [{ kind: 'crash', node: 'S2' }],
       task: {
@@ -75,7 +74,6 @@ export const whoseRequest: CourseLesson = {
     {
       when: { note: 'balance.pick', slots: { request: 11 }, after: 3 * MILLISECOND },
       do: [{ kind: 'configure', process: 'balance', node: 'S3', set: { speeds: [1, 1, 0.1] } }],
-      view: { kind: 'turns', alone: true },
       says: {
         en: 'S2 has missed its health checks, so the pointer skips it; now we slow S3 down.',
         zh: 'S2 没有通过健康检查，指针便跳过它；现在我们再让 S3 变慢。',

@@ -61,6 +61,7 @@ function diagramOf(latest: Latest, worldView: WorldView): QueuesDiagram {
       kept: 'newest',
       count: items.length + Math.max(0, Number(items[0]?.note ?? 0) - log.start),
       readers: consumers.map(({ node }) => node),
+      ...(records.length > 0 && { notes: { key: 'kafka.row.offsets' } }),
     };
   });
   const reads = (node: NodeId): boolean => rows.some(({ readers }) => readers!.includes(node));

@@ -221,6 +221,7 @@ export const texts = {
   'kafka.warning.under-replicated_other': '{count} partitions are under-replicated',
   'kafka.row.partition': 'Partition {name}',
   'kafka.row.partition-read': 'Partition {name} (pale: already read)',
+  'kafka.row.offsets': '← offsets',
   'kafka.row.hash': 'hash({key})',
   'kafka.row.modulo': 'mod {partitions} = {index}',
   'kafka.row.keyless': 'no key',

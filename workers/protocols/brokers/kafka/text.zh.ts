@@ -205,6 +205,7 @@ export const texts = {
   'kafka.warning.under-replicated_other': '{count} 个分区副本不足',
   'kafka.row.partition': '分区 {name}',
   'kafka.row.partition-read': '分区 {name}（浅色：已读取）',
+  'kafka.row.offsets': '← 偏移量',
   'kafka.row.hash': '哈希({key})',
   'kafka.row.modulo': '模 {partitions} = {index}',
   'kafka.row.keyless': '没有键',

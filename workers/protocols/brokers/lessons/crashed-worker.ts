@@ -61,6 +61,8 @@ export const crashedWorker: CourseLesson = {
       },
       task: {
         goal: [{ kind: 'metric', name: 'messagesLost', from: 1 }],
+        // While w1 is still down, so that the picture shows the cause beside the loss.
+        deadline: 3000 * MILLISECOND,
         allow: [
           { kind: 'setting', name: 'prefetch' },
           { kind: 'setting', name: 'no-ack' },

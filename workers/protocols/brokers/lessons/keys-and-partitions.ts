@@ -11,7 +11,7 @@ export const keysAndPartitions: CourseLesson = {
       when: { note: 'kafka.append' },
       says: {
         en: 'Kafka splits the shop’s orders into partitions: logs that only grow at the end.',
-        zh: 'Kafka 把商店（shop）的订单分到几个分区，每个分区都是只在末尾追加的日志。',
+        zh: 'Kafka 把商店的订单分到几个分区，每个分区都是只在末尾追加的日志。',
       },
     },
     {
@@ -58,7 +58,6 @@ export const keysAndPartitions: CourseLesson = {
       },
     },
     {
-      view: { kind: 'network' },
       says: {
         en: 'Shut down one node so that c1 reads all three partitions.',
         zh: '让一个节点优雅停机，使 c1 接手全部三个分区。',

@@ -22,7 +22,7 @@ export const noBroker: CourseLesson = {
       when: at(630 * MILLISECOND),
       says: {
         en: 'The phone is slower than the camera, so its own queue fills first.',
-        zh: '手机 phone 处理得比摄像头 camera 发送得慢，消息先在手机的队列里积压。',
+        zh: '手机处理得比摄像头发送得慢，消息先在手机的队列里积压。',
       },
     },
     {

@@ -51,11 +51,12 @@ export const zeromqQueues: ChartFold<Table<number>> = {
         return { from, to, queue };
       }),
     );
+    const says = { key: 'zeromq.every', args: { time: Number((1000 / config.publishRate).toPrecision(3)) } };
     const diagram: DeliveryDiagram = {
       kind: 'delivery',
       title: { key: 'zeromq.title', args: { pattern } },
       nodes: [
-        ...producers.map((node) => ({ node, role: 'zeromq.role.sender', has: false })),
+        ...producers.map((node) => ({ node, role: 'zeromq.role.sender', has: false, says })),
         ...consumers.map((node) => readerOf(node, config, stateOf(zeromq, worldView, node))),
       ],
       copies: [],

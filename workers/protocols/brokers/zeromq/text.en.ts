@@ -9,6 +9,7 @@ export const texts = {
   'zeromq.message.Message': 'Message',
   'zeromq.title': '{pattern}',
   'zeromq.role.sender': 'sender',
+  'zeromq.every': 'one every {time} ms',
   'zeromq.takes': '{time} ms each',
   'zeromq.connect.sentence': '<n>{node}</n> begins to connect to <n>{peer}</n>.',
   'zeromq.open.sentence': '<n>{node}</n> has completed the handshake with <n>{peer}</n>.',

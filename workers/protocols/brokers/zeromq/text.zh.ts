@@ -10,6 +10,7 @@ export const texts = {
   'zeromq.message.Message': '消息',
   'zeromq.title': '{pattern}',
   'zeromq.role.sender': '发送方',
+  'zeromq.every': '每 {time} ms 发一条',
   'zeromq.takes': '每条 {time} ms',
   'zeromq.connect.sentence': '<n>{node}</n> 开始连接 <n>{peer}</n>。',
   'zeromq.open.sentence': '<n>{node}</n> 与 <n>{peer}</n> 完成了握手。',

@@ -33,7 +33,6 @@ export const whatSurvives: CourseLesson = {
       },
     },
     {
-      view: { kind: 'majorities' },
       says: {
         en: 'Crash one server now, so that another one takes over as leader.',
         zh: '现在让一台服务器崩溃，使另一台接任领导者。',
@@ -54,7 +53,6 @@ export const whatSurvives: CourseLesson = {
     {
       when: { at: { time: 600 * MILLISECOND, done: 0, order: 0 } },
       do: [{ kind: 'request', node: 'S2', process: 'raft', request: { kind: 'campaign' } }],
-      view: { kind: 'majorities', alone: true },
       says: {
         en: 'S2, which lacks entry 2, will be first to ask for votes: will the next leader have the entry?',
         zh: '缺少条目 2 的 S2 将抢先请求投票：下一任领导者会有这个条目吗？',

@@ -22,7 +22,7 @@ export const whoIsListed: CourseLesson = {
       when: { note: 'consul.found' },
       says: {
         en: 'The service on web1 fails, but the registry does not know, and hands it out to app.',
-        zh: 'web1 上的服务出了故障，注册中心尚未察觉，仍把它的地址返回给 app。',
+        zh: 'web1 上的服务出了故障，注册中心尚未察觉，仍把它的地址返回给应用。',
       },
     },
     {
@@ -52,7 +52,6 @@ export const whoIsListed: CourseLesson = {
       },
     },
     {
-      view: { kind: 'network' },
       says: {
         en: 'With one crash, leave the registry without a healthy service.',
         zh: '让一个节点崩溃，使注册中心里一个健康的服务也不剩。',
@@ -72,7 +71,6 @@ export const whoIsListed: CourseLesson = {
     },
     {
       when: { at: { time: 4300 * MILLISECOND, done: 0, order: 0 } },
-      view: { kind: 'queues', alone: true },
       says: {
         en: 'In short: a dead service stays listed until it is noticed, like web1 here, just after its failure.',
         zh: '小结：故障被发现之前，失效的服务仍留在注册中心里，web1 此刻就是这样。',

@@ -42,7 +42,6 @@ export const whoseLock: CourseLesson = {
       },
     },
     {
-      view: { kind: 'network' },
       says: {
         en: 'With one crash, make ZooKeeper take the lock from B before B releases it.',
         zh: '让一个节点崩溃，使 ZooKeeper 在 B 释放锁之前就把锁收回。',
@@ -69,7 +68,6 @@ export const whoseLock: CourseLesson = {
     },
     {
       when: { time: 12 * SECOND },
-      view: { kind: 'queues', alone: true },
       says: {
         en: 'B has crashed, and the whole line waits until its session expires.',
         zh: 'B 崩溃了，排在后面的程序都要等到它的会话过期。',

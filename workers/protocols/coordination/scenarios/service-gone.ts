@@ -16,7 +16,7 @@ export const serviceGone = registryScenario({
     zh: {
       title: 'Consul：服务从注册中心消失',
       watch:
-        'Consul 登记着健康的 web 服务器，app 用默认（default）方式查询。3 s 时，web1 上的服务出故障；12 s 时，web2 断电。健康检查每 5 s 一次。',
+        'Consul 登记着健康的 web 服务器，应用以默认（default）方式查询。3 s 时，web1 上的服务出故障；12 s 时，web2 断电。健康检查每 5 s 一次。',
       try: 'web1 的服务出故障，web2 断电。健康检查更频繁，两者都能更早发现吗？',
     },
   },

@@ -208,7 +208,7 @@ export const texts = {
   'zookeeper.row.gone': '已过期',
   'zookeeper.row.expires': '崩溃，{seconds} s 后过期',
   'zookeeper.says.line': 'ZooKeeper 中的 {path}：序号最小的排在最前',
-  'zookeeper.says.no-line': '队列里没有人',
+  'zookeeper.says.no-line': '还没有程序申请锁',
   'zookeeper.panel.beliefs': '它以为的和实际的',
   'zookeeper.column.about': '项目',
   'zookeeper.column.believed': '它以为',

@@ -12,14 +12,14 @@ export const slowSubscriber: CourseLesson = {
       view: { kind: 'delivery', alone: true },
       says: {
         en: 'In publish/subscribe, the shop sends each order only to a broker.',
-        zh: '在发布/订阅模式里，商店 shop 只把订单发给消息代理。',
+        zh: '在发布/订阅模式里，商店只把订单发给消息代理。',
       },
     },
     {
       when: { note: 'patterns.pass', after: 3 * MILLISECOND },
       says: {
         en: 'The broker sends a copy to each subscriber: stock, mail and print.',
-        zh: '消息代理给每个订阅者各发一份副本：stock、mail 和 print。',
+        zh: '消息代理给每个订阅者各发一份副本：库存、邮件和打印。',
       },
     },
     {
@@ -54,7 +54,7 @@ export const slowSubscriber: CourseLesson = {
       when: { at: { time: 0, done: 0, order: 0 } },
       says: {
         en: 'Let the shop publish at least 95 orders in 2 s, and let print lose none.',
-        zh: '让商店在 2 s 内至少发布 95 个订单，而且 print 一个也不丢。',
+        zh: '让商店在 2 s 内至少发布 95 个订单，而且打印服务一个也不丢。',
       },
       task: {
         goal: [

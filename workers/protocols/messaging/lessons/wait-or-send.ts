@@ -11,7 +11,7 @@ export const waitOrSend: CourseLesson = {
       when: { note: 'patterns.send', after: 0.9 * MILLISECOND },
       says: {
         en: 'The truck sends five messages synchronously: after each it waits for the answer.',
-        zh: '卡车 truck 同步发送五条消息：每发一条，都要等到应答。',
+        zh: '卡车同步发送五条消息：每发一条，都要等到应答。',
       },
     },
     {

@@ -98,6 +98,7 @@ export const texts = {
   'patterns.address.all': 'to: all',
   'patterns.address.topic': 'topic: {topic}',
   'patterns.filter': '{filter}',
+  'patterns.every': 'one every {time} ms',
   'patterns.takes': '{time} ms',
   'patterns.sum.spread': '{copies} {copies:copy|copies}',
   'patterns.sum.wasted': '{copies} {copies:copy|copies}, {wasted} wasted',

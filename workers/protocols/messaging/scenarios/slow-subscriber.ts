@@ -17,7 +17,7 @@ export const slowSubscriber = patternsScenario({
     },
     zh: {
       title: '发布订阅：有一个订阅者很慢',
-      watch: '商店每 20 ms 发布一份订单，订阅者 print 处理一份却要 78 ms。A 里商店等所有订阅者完成，B 里不等。',
+      watch: '商店每 20 ms 发布一份订单，订阅者“打印”处理一份却要 78 ms。A 里商店等所有订阅者完成，B 里不等。',
       try: '有一个订阅者很慢。吃亏的是商店，还是它自己？',
     },
   },
@@ -29,7 +29,7 @@ export const slowSubscriber = patternsScenario({
     },
     figures: [
       figure('messagesSent', 'Orders published', '发布的订单'),
-      countOf('dropped', 'patterns.full', { node: 'print' }, 'Lost at print', 'print 丢掉的'),
+      countOf('dropped', 'patterns.full', { node: 'print' }, 'Lost at print', '打印丢掉的'),
     ],
     expect: ['messagesSent > 2 * before', 'dropped > 0', 'before.dropped = 0'],
   },

@@ -3,6 +3,7 @@ import { stateless, type WorldView } from '../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { MappedLink, MapsDiagram } from '../../../core/model/presentation/diagram.ts';
 import type { NextHop } from '../../../core/model/protocol.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { LinkSpec, NodeId } from '../../../core/model/topology.ts';
 import { tableGet } from '../../../core/util/table.ts';
 import { DRAWN_MAX } from '../../shared/charts/diagrams.ts';
@@ -39,7 +40,7 @@ function mapLinks(state: State, config: Config, worldView: WorldView): readonly 
   });
 }
 
-function mapOf(node: NodeId, config: Config, worldView: WorldView): MapsDiagram['routers'][number] {
+function mapOf(node: NodeId, config: Config, time: Nanoseconds, worldView: WorldView): MapsDiagram['routers'][number] {
   const state = stateOf(linkState, worldView, node);
   const links = state ? mapLinks(state, config, worldView) : [];
   const isMapped = ({ link }: NextHop): boolean => links.some((each) => each.link === link && each.state !== 'missing');
@@ -49,22 +50,19 @@ function mapOf(node: NodeId, config: Config, worldView: WorldView): MapsDiagram[
       ? [{ to, via: route.next.map((hop) => hop.node), cost: route.cost, isStale: !route.next.every(isMapped) }]
       : [];
   });
-  return {
-    node,
-    links,
-    routes,
-  };
+  const due = state?.spf.due ?? null;
+  return { node, computesIn: due === null ? null : Math.max(0, due - worldView.ownTime(node, time)), links, routes };
 }
 
 export const routerMaps: ChartFold = {
   ...stateless,
   part: 'diagrams',
-  read(_value, _time, worldView) {
+  read(_value, time, worldView) {
     if (worldView.nodes.length > DRAWN_MAX) return {};
     const routers = worldView.nodes.flatMap((node) => {
       const config = configOf(linkState, worldView, node);
-      return config && !config.segments.includes(node) ? [mapOf(node, config, worldView)] : [];
+      return config && !config.segments.includes(node) ? [mapOf(node, config, time, worldView)] : [];
     });
-    return { diagrams: [{ kind: 'maps', routers }] };
+    return { diagrams: [{ kind: 'maps', news: 'LinkStateUpdate', routers }] };
   },
 };

@@ -26,7 +26,7 @@ export const workQueue = rabbitScenario({
     set: { 'no-ack': true, prefetch: 0 },
     answer: {
       en: 'No. The broker forgets each message as it sends it, so {messagesLost} are lost. With acknowledgements they go back into the queue.',
-      zh: '保不住。broker 一发出消息就把它删掉，所以丢了 {messagesLost} 条。有确认时，这些消息会回到队列。',
+      zh: '保不住。消息代理一发出消息就把它删掉，所以丢了 {messagesLost} 条。有确认时，这些消息会回到队列。',
     },
     figures: [lost, countOf('requeued', 'broker.return', 'Requeued', '放回队列')],
     expect: ['messagesLost > 1', 'requeued = 0', 'before.messagesLost = 0', 'before.requeued > 1'],

@@ -86,6 +86,14 @@ function addressOf({ pattern, receivers }: Config, topic: string): { readonly sa
   return topic === '' ? {} : { says: { key: 'patterns.address.topic', args: { topic } } };
 }
 
+const isOverloaded = ({ handling, rate }: Config): boolean => Math.max(...handling) * rate > SECOND;
+
+/** Why a queue grows: a sender that does not wait has its own pace. */
+function paceOf(config: Config): { readonly says?: TextRef } {
+  if (config.manner === 'synchronous' || !isOverloaded(config)) return {};
+  return { says: { key: 'patterns.every', args: { time: Number((1000 / config.rate).toPrecision(3)) } } };
+}
+
 /** What sets a receiver apart: its subscription, or else its speed. */
 function traitOf({ receivers, filters, handling }: Config, node: NodeId): { readonly says?: TextRef } {
   const place = receivers.indexOf(node);
@@ -99,14 +107,14 @@ function nodeOf(node: NodeId, { got, message }: Value, config: Config, worldView
   const has = got.includes(node);
   if (node === config.senders[0]) {
     const role = config.pattern === 'publish-subscribe' ? 'patterns.node.publisher' : 'patterns.role.sender';
-    return { node, role, has, ...addressOf(config, message?.topic ?? topicAt(config, 0)) };
+    return { node, role, has, ...paceOf(config), ...addressOf(config, message?.topic ?? topicAt(config, 0)) };
   }
   if (config.broker.includes(node)) return { node, role: 'patterns.node.broker', has };
   const state = stateOf(patterns, worldView, node);
   const { line = emptyTable<Job>(), refused: dropped = 0 } = state ?? {};
   const numbers = tableFirstValues(line, QUEUED_MAX).map(({ data }) => originalOf(data).number);
   // Where a receiver cannot keep up, all have their queues from the start, so that no node moves when one fills.
-  const hasQueue = line.size + dropped > 0 || Math.max(...config.handling) * config.rate > SECOND;
+  const hasQueue = line.size + dropped > 0 || isOverloaded(config);
   const queue = { numbers, length: line.size, room: config.room, dropped };
   return { node, has, ...traitOf(config, node), ...(hasQueue && { queue }) };
 }

@@ -86,6 +86,7 @@ export const patternsThroughput: ChartFold<Value> = {
       pending,
       lost: tally.wanted - tally.delivered - pending,
       repeated,
+      attempts: hasRetries ? config.retries + 1 : 1,
       overflowed,
       bytes: tally.bytes,
       time: measuredTime(tally, now, worldView),

@@ -35,3 +35,11 @@ export function axisEnd(time: number): number {
   const power = 10 ** Math.floor(Math.log10(Math.max(1, time)));
   return power * [1, 2, 4, 6, 10].find((factor) => power * factor >= time)!;
 }
+
+/** The share of messages of which not every attempt is lost: `1 − 0.2³ = 99.2%`. */
+export function expectedShare(loss: number, attempts: number): string {
+  const power = attempts === 1 ? '' : String(attempts).replace(/\d/g, (digit) => '⁰¹²³⁴⁵⁶⁷⁸⁹'[Number(digit)]!);
+  // Rounded down, so that a small risk never reads as 100%.
+  const tenths = Math.min(999, Math.floor(1000 * (1 - loss ** attempts) + 1e-9));
+  return `1 − ${formatNumber(loss)}${power} ${tenths === 999 ? '≥' : '='} ${formatNumber(tenths / 10)}%`;
+}
