@@ -71,7 +71,7 @@ test('nodes have Chinese names on the Chinese page, and a saved run is the same'
   };
   const english = await save('Share', 'Save the scenario');
   await button(page, '中文').click();
-  await expect(page.getByRole('button', { name: /^手机/ })).toBeVisible(WORK);
+  await expect(page.locator('.mark[data-node=phone]')).toHaveText('手机', WORK);
   await expect(page.locator('main')).not.toContainText(/camera|recorder|phone/);
   expect(await save('分享', '保存场景')).toBe(english);
   await button(page, 'English').click();

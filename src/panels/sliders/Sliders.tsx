@@ -79,9 +79,9 @@ function SwitchField({ session, slider, parameter, value, isLocked }: FieldProps
   const id = useId();
   const { held, move } = useDrag(session, slider, parameter);
   return (
-    <div className="slider" role="group" aria-labelledby={id}>
+    <div className="slider">
       <span id={id}>{slider.label?.[language]}</span>
-      <div className="sliderchoices">
+      <fieldset className="sliderchoices" aria-labelledby={id}>
         {slider.choices?.map(({ label }, at) => (
           <button
             key={at}
@@ -93,7 +93,7 @@ function SwitchField({ session, slider, parameter, value, isLocked }: FieldProps
             {label[language]}
           </button>
         ))}
-      </div>
+      </fieldset>
     </div>
   );
 }

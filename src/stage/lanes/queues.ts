@@ -70,8 +70,10 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
               { ...mark, spec: { ...mark.spec, label } },
               widestLabelInColumn(mark, scene.nodes),
             );
-          } else
-            slots.set(this, drawQueuesBeside(group, queues, mark, measureRoomBeside(mark, scene.nodes, width), names));
+          } else {
+            const room = measureRoomBeside(mark, scene.nodes, width);
+            slots.set(this, drawQueuesBeside(group, queues, mark, room, names));
+          }
         });
       const beside = groups.nodes().flatMap((group) => slots.get(group) ?? []);
       const labels = beside.flatMap(({ caption }) => caption ?? []);

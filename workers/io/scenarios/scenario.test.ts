@@ -250,8 +250,8 @@ describe('settings', () => {
 
   test('links.ID.cost changes both directions of that link alone', () => {
     const [{ id }, ...others] = scenario.topology.links as [LinkSpec, ...LinkSpec[]];
-    const [changed, ...rest] = typed(`links.${id}.cost`, '7').topology.links;
-    expect([changed!.directions.map(({ cost }) => cost), rest]).toEqual([[7, 7], others]);
+    const [dearer, ...rest] = typed(`links.${id}.cost`, '7').topology.links;
+    expect([dearer!.directions.map(({ cost }) => cost), rest]).toEqual([[7, 7], others]);
     expect(complaint(() => typed(`links.${id}.cost`, '0'))).toContain('at least 1');
   });
 
