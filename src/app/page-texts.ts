@@ -14,7 +14,7 @@ type EnglishTexts = typeof import('./embed/text.en.ts').texts &
   typeof import('../dialogs/share/text.en.ts').texts &
   typeof import('../panels/activity/text.en.ts').texts &
   typeof import('../panels/answer/text.en.ts').texts &
-  typeof import('../panels/availability/text.en.ts').texts &
+  typeof import('../panels/weak-spots/availability/text.en.ts').texts &
   typeof import('../panels/caption/text.en.ts').texts &
   typeof import('../panels/charts/text.en.ts').texts &
   typeof import('../panels/charts/tracks/text.en.ts').texts &

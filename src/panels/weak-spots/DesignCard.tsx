@@ -19,7 +19,7 @@ import './weak-spots.css';
 type Props = { readonly session: Session };
 
 const SpotList = lazyComponent(() => import('./SpotList.tsx'), 'SpotList');
-const AvailabilityPanel = lazyComponent(() => import('../availability/AvailabilityPanel.tsx'), 'AvailabilityPanel');
+const AvailabilityPanel = lazyComponent(() => import('./availability/AvailabilityPanel.tsx'), 'AvailabilityPanel');
 const CapacitySentence = lazyComponent(() => import('./CapacitySentence.tsx'), 'CapacitySentence');
 const loadSearches = () => importWithRetry(() => import('./searches.ts'));
 

@@ -19,7 +19,7 @@ import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';
 import type { Session } from '../../run/state/types.ts';
 import { startWorkerPool } from '../../run/worker/pool.ts';
 import { itemsUnder } from '../../../workers/core/model/stated-failures.ts';
-import { availabilityOf, findAvailability } from '../availability/search.ts';
+import { availabilityOf, findAvailability } from './availability/search.ts';
 import { designCheckOf, forgetOtherRun, type DesignCheck } from './design-check.ts';
 import { createSearch, type Search } from '../../run/worker/search.ts';
 import { isSystem } from '../../../workers/core/model/members.ts';

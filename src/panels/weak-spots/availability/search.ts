@@ -1,19 +1,19 @@
 /** Measures the availability of a run's scenario on the pool of workers, and remembers the trials across edits. */
 import { createStore, type StoreApi } from 'zustand';
-import { FixSearch } from '../../../workers/analysis/availability/report/fix-search.ts';
+import { FixSearch } from '../../../../workers/analysis/availability/report/fix-search.ts';
 import {
   AvailabilitySearch,
   emptyMemory,
   type Memory,
   type Progress,
   type Runner,
-} from '../../../workers/analysis/availability/report/search.ts';
-import { AvailabilitySentences } from '../../../workers/analysis/availability/report/sentences.ts';
-import type { InEachLanguage } from '../../../workers/core/model/presentation/language.ts';
-import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import type { AvailabilityReport, Problem } from '../../../workers/service/contract.ts';
-import type { Session } from '../../run/state/types.ts';
-import { createSearch, type Search } from '../../run/worker/search.ts';
+} from '../../../../workers/analysis/availability/report/search.ts';
+import { AvailabilitySentences } from '../../../../workers/analysis/availability/report/sentences.ts';
+import type { InEachLanguage } from '../../../../workers/core/model/presentation/language.ts';
+import type { Scenario } from '../../../../workers/core/model/scenario.ts';
+import type { AvailabilityReport, Problem } from '../../../../workers/service/contract.ts';
+import type { Session } from '../../../run/state/types.ts';
+import { createSearch, type Search } from '../../../run/worker/search.ts';
 
 export type AvailabilityState = {
   readonly memory: Memory;

@@ -9,7 +9,12 @@ const instances = [
   { id: 'db', part: 'db', region: 'a' },
 ];
 const failures = [{ crash: 'db', every: '1y', for: '1h' }];
-const design = { document: { parts, failures }, instances };
+const kinds = [
+  { name: 'clients', icon: '', settings: {}, arrows: { calls: ['service'] } },
+  { name: 'service', icon: '', settings: {}, arrows: { calls: ['service', 'database'] }, callOptions: {} },
+  { name: 'database', icon: '', settings: {}, arrows: {} },
+];
+const design = { document: { parts, failures }, instances, kinds };
 const idOf = (target: string): string => listRows(design).find((row) => row.target === target)!.id;
 
 test('the stated failures come first, and all else that can fail has an empty row', () => {
@@ -27,7 +32,7 @@ test('the stated failures come first, and all else that can fail has an empty ro
 test('a row is added, changed and taken out, and keeps its id', () => {
   const document = withTimes(design, idOf('api'), { every: '1d', for: '2s' });
   expect(document['failures']).toEqual([...failures, { crash: 'api', every: '1d', for: '2s' }]);
-  expect(listRows({ document, instances })[1]).toMatchObject({ id: idOf('api'), index: 1 });
+  expect(listRows({ ...design, document })[1]).toMatchObject({ id: idOf('api'), index: 1 });
   expect(withTimes(design, idOf('db'), { every: '2y' })['failures']).toEqual([{ ...failures[0], every: '2y' }]);
   expect(withTimes(design, idOf('db'), null)).toEqual({ parts });
 });

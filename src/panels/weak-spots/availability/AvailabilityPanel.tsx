@@ -6,19 +6,19 @@ import {
   availabilityWords,
   findGoal,
   writeGoal,
-} from '../../../workers/analysis/availability/report/sentences.ts';
-import { parseExpectation } from '../../../workers/core/model/expectation.ts';
-import { readBareNumber, readQuantity } from '../../../workers/core/model/quantity.ts';
-import { itemsUnder } from '../../../workers/core/model/stated-failures.ts';
-import type { JsonObject } from '../../../workers/core/util/json.ts';
-import type { AvailabilityReport } from '../../../workers/service/contract.ts';
-import { runtimeKey } from '../../base/i18n/keys.ts';
-import { useLanguage, useText } from '../../base/i18n/text.ts';
-import { IconButton } from '../../base/ui/IconButton.tsx';
-import type { Session } from '../../run/state/types.ts';
-import { withValue } from '../../stage/editor/system/document.ts';
-import { editingOf } from '../../stage/editor/system/editing.ts';
-import { applyFix } from '../weak-spots/design-edits.ts';
+} from '../../../../workers/analysis/availability/report/sentences.ts';
+import { parseExpectation } from '../../../../workers/core/model/expectation.ts';
+import { readBareNumber, readQuantity } from '../../../../workers/core/model/quantity.ts';
+import { itemsUnder } from '../../../../workers/core/model/stated-failures.ts';
+import type { JsonObject } from '../../../../workers/core/util/json.ts';
+import type { AvailabilityReport } from '../../../../workers/service/contract.ts';
+import { runtimeKey } from '../../../base/i18n/keys.ts';
+import { useLanguage, useText } from '../../../base/i18n/text.ts';
+import { IconButton } from '../../../base/ui/IconButton.tsx';
+import type { Session } from '../../../run/state/types.ts';
+import { withValue } from '../../../stage/editor/system/document.ts';
+import { editingOf } from '../../../stage/editor/system/editing.ts';
+import { applyFix } from '../design-edits.ts';
 import { FailureTable } from './FailureTable.tsx';
 import { withTimes } from './rows.ts';
 import { availabilityOf, findAvailability, type AvailabilityState } from './search.ts';

@@ -1,9 +1,9 @@
 /** The rows of the table of failures: those that the design states, and empty ones for what else could fail. Pure. */
-import { listStatedFailures, itemsUnder, type StatedFailure } from '../../../workers/core/model/stated-failures.ts';
-import { isSameJson } from '../../../workers/core/util/canonical.ts';
-import { objectIn, type JsonObject } from '../../../workers/core/util/json.ts';
-import type { ShortForm } from '../../../workers/service/contract.ts';
-import { partsOf, withValue } from '../../stage/editor/system/document.ts';
+import { listStatedFailures, itemsUnder, type StatedFailure } from '../../../../workers/core/model/stated-failures.ts';
+import { isSameJson } from '../../../../workers/core/util/canonical.ts';
+import { objectIn, type JsonObject } from '../../../../workers/core/util/json.ts';
+import type { ShortForm } from '../../../../workers/service/contract.ts';
+import { partsOf, withValue } from '../../../stage/editor/system/document.ts';
 
 export type Times = { readonly every: string; readonly for: string };
 
@@ -17,17 +17,20 @@ export type FailureRow = Pick<StatedFailure, 'fault' | 'target' | 'event'> &
     readonly isRegion: boolean;
   };
 
-type Design = Pick<ShortForm, 'document' | 'instances'>;
+type Design = Pick<ShortForm, 'document' | 'instances' | 'kinds'>;
 
-function listPossible({ document, instances }: Design): JsonObject[] {
-  const parts = [...partsOf(document)].filter(([, { is }]) => is !== 'clients');
+function listPossible({ document, instances, kinds }: Design): JsonObject[] {
+  // No arrow leads to clients, whose failure says nothing of the design.
+  const reachable = kinds.flatMap(({ arrows }) => Object.values(arrows).flat());
+  const withSteps = kinds.flatMap(({ name, callOptions }) => (callOptions ? name : []));
+  const parts = [...partsOf(document)].filter(([, { is }]) => reachable.some((kind) => kind === is));
   const names = parts.map(([name]) => name);
   const regions = [...new Set(instances.flatMap(({ part, region }) => (names.includes(part) && region) || []))];
   return [
     ...names.map((crash) => ({ crash })),
     ...regions.map((crash) => ({ crash })),
     ...(regions.length > 1 ? regions : []).map((partition) => ({ partition })),
-    ...parts.flatMap(([name, { is }]) => (is === 'service' ? { 'rolling-update': name } : [])),
+    ...parts.flatMap(([name, { is }]) => (withSteps.some((kind) => kind === is) ? { 'rolling-update': name } : [])),
   ];
 }
 

@@ -3,10 +3,10 @@ import {
   availabilityWords,
   formatMinutes,
   nameFailure,
-} from '../../../workers/analysis/availability/report/sentences.ts';
-import { isDeploy, readPeriod } from '../../../workers/core/model/stated-failures.ts';
-import type { GroupAvailability, ShortForm } from '../../../workers/service/contract.ts';
-import { useLanguage, useText } from '../../base/i18n/text.ts';
+} from '../../../../workers/analysis/availability/report/sentences.ts';
+import { isDeploy, readPeriod } from '../../../../workers/core/model/stated-failures.ts';
+import type { GroupAvailability, ShortForm } from '../../../../workers/service/contract.ts';
+import { useLanguage, useText } from '../../../base/i18n/text.ts';
 import { listRows, type FailureRow, type Times } from './rows.ts';
 
 type OnChange = (id: string, times: Partial<Times> | null) => void;
