@@ -218,3 +218,18 @@ test('a service gets two endpoints by mouse, each with its figures, and one butt
   await button(page, 'How much can it take?').click();
   await expect(page.getByText(/It handles about [\d,.]+ requests a second; service is the limit\./)).toBeVisible(WORK);
 });
+
+test('a service gets an outbox, and a call its undo, by mouse', async ({ page }) => {
+  await visit(page, '?paused#/system-dual-write');
+  await untilOpened(page);
+  await button(page, 'Parts').click();
+  await part(page, 'orders').click();
+  for (const more of await page.locator('summary', { hasText: /more/ }).all()) await more.click();
+  await page.getByRole('combobox', { name: 'Undo with, step 1' }).selectOption('db');
+  await untilIdle(page);
+  await page.getByLabel(/^Outbox/).click();
+  await button(page, 'Text').click();
+  await settle(page);
+  await expect(editor(page)).toContainText('{ call: db, undo: db }');
+  await expect(editor(page)).toContainText('outbox: true');
+});
