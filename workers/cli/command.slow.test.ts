@@ -356,7 +356,10 @@ describe('what is wrong is one line on standard error, with exit status 2', () =
       '"routing-abilen" is neither a built-in scenario (`netsplit list` names them) nor a file; did you mean routing-abilene?',
     ],
     [['show', 'nowhere.json'], 'nowhere.json: there is no such file'],
-    [['run', '.'], '.: this is a folder; a file is expected'],
+    [
+      ['run', 'public'],
+      'public: These files hold no Kubernetes manifests and no Compose file. Other files, except traces, are opened one at a time.',
+    ],
     [
       ['run', 'routing-abilene', '--seed', '-1'],
       '--seed is "-1"; a whole number from 0 to 9007199254740991 is expected',

@@ -149,7 +149,7 @@ function withCaptureFlags(command: Command): Command {
     .option('--no-mask', 'of a HAR file: keep queries, headers, bodies and messages, with the secrets in them');
 }
 
-const TRACES = 'further files of traces, which are read together with the first';
+const MORE_FILES = 'further traces, Compose files or manifests, which are read together with the first';
 const MARKDOWN = 'markdown: for a pull request';
 const FORMAT = 'of the tables of --steps: markdown, csv or latex';
 const SET = 'a parameter of the scenario; a comma makes a list; @FILE reads a trace; may repeat';
@@ -160,7 +160,7 @@ function addRunning({ command, lazily }: Adding): void {
     .option('--search <words>', 'only the scenarios that these words find, the best first; in English or Chinese')
     .action(lazily(async () => (await import('./commands/list.ts')).list));
   withCaptureFlags(command('show <scenario>', 'prints a scenario as its JSON file: a starting point for your own'))
-    .argument('[traces...]', TRACES)
+    .argument('[files...]', MORE_FILES)
     .option('--simulate', 'of a capture, HAR file, trace or drawing: a scenario with each host or box in its role')
     .option('--manifests <path>', 'with --simulate: take the instances from Kubernetes manifests or a Compose file')
     .option('--short', 'in the short form, as YAML')
@@ -172,7 +172,7 @@ function addRunning({ command, lazily }: Adding): void {
       'runs a scenario (a built-in id or a file), or a recording (a file or the text of a share link) to its end',
     ),
   )
-    .argument('[traces...]', TRACES)
+    .argument('[files...]', MORE_FILES)
     .option('--seed <n>', 'another seed')
     .option('--until <time>', 'run up to this virtual time, such as 10s')
     .option('--events <n>', 'run this many events')

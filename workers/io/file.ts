@@ -13,6 +13,8 @@ import type { Json } from '../core/util/json.ts';
 import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { BYTES_MAX, decodeText, SAVED_BYTES_MAX } from './text/decode.ts';
+import type { ReadFile } from './configs/paths.ts';
+import { importFiles, splitFiles, type Configuration, type Files } from './folder.ts';
 import { baseName, parseText, type Parsed } from './formats.ts';
 import type { Graph } from './graphs/graph.ts';
 import { unpacked } from './text/gzip.ts';
@@ -80,6 +82,8 @@ const readTraffic: CaptureReader = async (...read) => finish(readingTraffic(...r
 export type LoadOptions = {
   /** Reads the source file that a short scenario names as its `code`. */
   readonly readBeside?: (name: string) => Promise<string>;
+  /** Reads the files that a Compose file names, by their paths from its folder. */
+  readonly readIncluded?: ReadFile;
   readonly capture?: CaptureOptions | undefined;
   /** False keeps the queries, headers and bodies of a HAR file as they are. */
   readonly mask?: boolean | undefined;
@@ -97,26 +101,39 @@ export async function loadFile(
   fileName: string,
   file: FileBytes,
   catalog: Catalog,
-  { readBeside, capture = {}, mask, simulate, readPackets = readTraffic }: LoadOptions = {},
+  loading: LoadOptions = {},
 ): Promise<Opened> {
+  const { capture = {}, mask, simulate, readPackets = readTraffic } = loading;
+  const several = splitFiles(headOf(file), file);
+  if (several) return loadFiles(several, catalog);
   const scenario = await readPackets(fileName, file, capture);
   if (scenario) return { kind: 'capture', scenario };
   if (Object.keys(capture).length > 0) throw new InputError('capture.options');
   const parts = attachedParts(headOf(file), file);
   const parsed = parseFile(fileName, parts?.json ?? unpacked(file), mask);
   const meant = (simulate && parsed.kind === 'network' && parsed.asSystem) || parsed;
-  const opened = await loadParsed(fileName, meant, catalog, readBeside);
+  const opened = await loadParsed(fileName, meant, catalog, loading);
   const read: AttachmentReader = async ({ name, size, options }) =>
     parts?.attached.length === size ? readPackets(name, parts.attached, options) : null;
   if (opened.kind === 'recording') return { ...opened, recording: await withAttachments(opened.recording, read) };
   return opened.kind === 'scenario' ? { ...opened, scenario: await withAttachment(opened.scenario, read) } : opened;
 }
 
+async function loadConfiguration({ system, name, imported }: Configuration, catalog: Catalog): Promise<Opened> {
+  const [{ expandImported }, registry] = await Promise.all([import('./configs/read.ts'), catalog.registry()]);
+  return { kind: 'scenario', scenario: expandImported(system, imported, name, registry) };
+}
+
+/** Reads a folder, or several files, as one system. @throws InputError */
+export async function loadFiles(files: Files, catalog: Catalog): Promise<Opened> {
+  return loadConfiguration(await importFiles(files), catalog);
+}
+
 async function loadParsed(
   fileName: string,
   parsed: Parsed,
   catalog: Catalog,
-  readBeside: LoadOptions['readBeside'],
+  { readBeside, readIncluded }: LoadOptions,
 ): Promise<Opened> {
   if (parsed.kind === 'short') {
     const { loadShort } = await import('./scenarios/short/yaml.ts');
@@ -141,12 +158,10 @@ async function loadParsed(
   }
   if (parsed.kind === 'network') return { kind: 'graph', graph: await parsed.read(), isDrawing: 'asSystem' in parsed };
   if (parsed.kind === 'config') {
-    const [{ expandImported }, imported, registry] = await Promise.all([
-      import('./configs/read.ts'),
-      parsed.read(),
-      catalog.registry(),
-    ]);
-    return { kind: 'scenario', scenario: expandImported(parsed.system, imported, fileName, registry) };
+    return loadConfiguration(
+      { system: parsed.system, name: fileName, imported: await parsed.read(readIncluded) },
+      catalog,
+    );
   }
   if (!('document' in parsed)) return validatedFile(parsed, []);
   const { document } = parsed;

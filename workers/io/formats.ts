@@ -9,6 +9,7 @@ import { isShiViz } from './captures/shiviz-events.ts';
 import { readShiViz } from './captures/shiviz.ts';
 import { isCompose, isDefinitions, isHaproxy, isKafka, isKubernetes, isNginx } from './configs/detect.ts';
 import type { Imported } from './configs/imported.ts';
+import { nameOf, type ReadFile } from './configs/paths.ts';
 import {
   ADJACENCY_START,
   hasEndColumns,
@@ -49,7 +50,11 @@ export type Parsed =
   | { readonly kind: 'network'; readonly read: () => Promise<Graph>; readonly asSystem?: Config }
   | Config;
 
-type Config = { readonly kind: 'config'; readonly system: string; readonly read: () => Promise<Imported> };
+type Config = {
+  readonly kind: 'config';
+  readonly system: string;
+  readonly read: (beside?: ReadFile) => Promise<Imported>;
+};
 
 /**
  * Unicode NFC: some systems write a letter and its accent as two characters, which makes equal-looking names differ.
@@ -145,6 +150,13 @@ function diagram(
 
 function config(load: () => Promise<(text: string) => Imported>): (file: TextFile, format: string) => Parsed {
   return ({ text }, system) => ({ kind: 'config', system, read: async () => (await load())(text) });
+}
+
+function readCompose({ name, text }: TextFile, system: string): Parsed {
+  const path = nameOf(name.replaceAll('\\', '/'));
+  const read: Config['read'] = async (beside) =>
+    (await import('./configs/compose.ts')).importCompose([path], (other) => (other === path ? text : beside?.(other)));
+  return { kind: 'config', system, read };
 }
 
 const hasRoot = ({ start }: TextFile, tags: string): boolean =>
@@ -276,7 +288,7 @@ export const formats: readonly Format[] = [
     holds: 'configuration',
     endings: ['.yaml', '.yml'],
     recognises: { text: ({ text }) => isCompose(text) },
-    read: config(async () => (await import('./configs/compose.ts')).importCompose),
+    read: readCompose,
   },
   {
     name: 'Netsplit (short form)',

@@ -63,7 +63,8 @@ export class FileLoader {
       return { ...summaryOf(opened.graph, graphProtocolsOf(await catalog.registry())), ...(system && { system }) };
     }
     const scenario = opened.kind === 'recording' ? opened.recording.scenario : opened.scenario;
-    return { kind: opened.kind, title: scenario.text.en.title };
+    const { skipped } = objectIn(scenario.source?.document['imported']);
+    return { kind: opened.kind, title: scenario.text.en.title, ...(Array.isArray(skipped) && { skipped }) };
   }
 
   async open(request: OpenFileRequest, catalog: Catalog): Promise<Scenario | Recording> {

@@ -1,5 +1,5 @@
 import type { ReactNode, Ref } from 'react';
-import { joinFiles } from '../util/join-files.ts';
+import { takeFiles } from '../util/take-files.ts';
 
 type Props = {
   readonly ref: Ref<HTMLInputElement>;
@@ -20,10 +20,10 @@ export function FileInput({ ref, label, accept, multiple, take }: Props): ReactN
       accept={accept}
       multiple={multiple}
       onChange={({ target }) => {
-        const chosen = joinFiles(target.files);
+        const chosen = [...(target.files ?? [])];
         // Reset, so that the same file can be chosen again after it was fixed.
         target.value = '';
-        if (chosen) take(chosen);
+        takeFiles(chosen, take);
       }}
     />
   );

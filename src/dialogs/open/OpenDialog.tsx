@@ -3,6 +3,7 @@ import type { FileSummary, OpenFileRequest, Problem, Simulator } from '../../../
 import { randomId } from '../../base/util/random-id.ts';
 import { Progress } from '../../run/progress/Progress.tsx';
 import { formatCount } from '../../base/i18n/format.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 import { loadProtocols, useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
@@ -198,7 +199,10 @@ function Choices({ summary, problem, opening, run }: ChoicesProps): ReactNode {
       ) : summary.kind === 'packets' ? (
         <CaptureChoices summary={summary} />
       ) : (
-        <p>{text(`open.${summary.kind}`, { title: summary.title })}</p>
+        <>
+          <p>{text(`open.${summary.kind}`, { title: summary.title })}</p>
+          {summary.skipped ? <p>{text(runtimeKey('warning.skipped-files'), { names: summary.skipped })}</p> : null}
+        </>
       )}
       {problem && !system?.isLikely ? <ProblemLine problem={problem} /> : null}
       <div className="dialogacts">

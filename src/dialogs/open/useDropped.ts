@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useText } from '../../base/i18n/text.ts';
-import { joinFiles } from '../../base/util/join-files.ts';
+import { takeFiles } from '../../base/util/take-files.ts';
 
 /** Uses the event's path: the target may be in a shadow root, or be a line that the editor has just replaced. */
 function isTyping(event: Event): boolean {
@@ -38,8 +38,12 @@ export function useDropped(take: (file: File) => void): boolean {
       if (!carriesFiles(event)) return;
       event.preventDefault();
       setHovering(false);
-      const dropped = joinFiles(event.dataTransfer?.files);
-      if (dropped) take(dropped);
+      const { files, items } = event.dataTransfer!;
+      takeFiles(
+        [...files],
+        take,
+        [...items].flatMap((item) => item.webkitGetAsEntry() ?? []),
+      );
     };
     const paste = (event: ClipboardEvent): void => {
       const pasted = isTyping(event) ? null : pastedFile(event.clipboardData, text('open.pasted'));

@@ -46,6 +46,7 @@ export const texts = {
   'report.guessed': 'What was guessed',
   'report.warning.imported':
     'The {from} file says nothing about traffic. Rates, workers, times of work and links under “Assumed” are Netsplit’s defaults, unless they were set afterwards.',
+  'report.warning.skipped-files': 'Skipped files: {names}.',
   'report.warning.left-out': 'Left out: {names}.',
   'report.warning.import-limit': '“{name}” was cut down to {maximum}.',
   'report.warning.guessed-drawing':

@@ -41,6 +41,7 @@ export const texts = {
   'report.guessed': '哪些是推测的',
   'report.warning.imported':
     '{from} 文件不包含流量信息。下文的速率、线程数、处理时间和链路，除导入后另行设置的以外，都是 Netsplit 的默认值。',
+  'report.warning.skipped-files': '跳过的文件：{names}。',
   'report.warning.left-out': '没有采用：{names}。',
   'report.warning.import-limit': '“{name}”超出上限，按 {maximum} 计。',
   'report.warning.guessed-drawing': '各方框的角色是推测的，每个箭头都按“每个请求调用一次”处理。',

@@ -1,11 +1,18 @@
-import { closeSync, existsSync, openSync, readdirSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { finish } from '../../core/util/finish.ts';
-import { isKubernetes } from '../../io/configs/detect.ts';
 import { isCodeFile } from '../../io/scenarios/short/detect.ts';
 import type { CaptureOptions, Recording } from '../../service/contract.ts';
 import { decodeText, SAVED_BYTES_MAX } from '../../io/text/decode.ts';
-import { asRecording, asScenario, loadFile, readingTraffic, type LoadOptions, type Opened } from '../../io/file.ts';
+import {
+  asRecording,
+  asScenario,
+  loadFile,
+  loadFiles,
+  readingTraffic,
+  type LoadOptions,
+  type Opened,
+} from '../../io/file.ts';
 import type { CaptureReader } from '../../io/recordings/attached.ts';
 import { BLOCK_BYTES, BlockCache, joinBytes, type FileBytes } from '../../io/file-bytes.ts';
 import { holdsTraces } from '../../io/traces/large-file.ts';
@@ -16,6 +23,7 @@ import { recordedScenario } from '../../io/recordings/recording.ts';
 import { LINK_LENGTH_MAX, readLink } from '../../io/recordings/share.ts';
 import { parseDuration } from '../../core/model/time.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import { listFiles, readBelow } from './folder.ts';
 import { CommandError, type Terminal } from './terminal.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { ownRegistryFor, registryFor } from '../../io/scenarios/needs.ts';
@@ -89,33 +97,21 @@ function readRange(file: string, start: number, end: number): Uint8Array {
   }
 }
 
-/** The Kubernetes manifests in a folder and below it, as one file of many documents; null where it has none. */
-function joinManifests(folder: string): Uint8Array | null {
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /\.ya?ml$/i.test(name));
-  const texts = names
-    .toSorted()
-    .map((name) => readSource(path.join(folder, name)))
-    .filter(isKubernetes);
-  return texts.length > 0 ? new TextEncoder().encode(texts.join('\n---\n')) : null;
-}
-
 /** A pipe has no size, and is read at once. */
 function bytesOfFile(file: string): FileBytes {
-  const stats = statSync(file);
-  if (stats.isDirectory()) return joinManifests(file) ?? readFileSync(file);
-  const { size } = stats;
+  const { size } = statSync(file);
   if (size <= BLOCK_BYTES) return readFileSync(file);
   return new BlockCache(size, (start, end) => readRange(file, start, end));
 }
 
 /** Several files of traces as one, in the order that its reader needs. @throws CommandError */
-function joinTraces(files: readonly string[]): FileBytes {
+function joinTraces(first: FileBytes, more: readonly string[]): FileBytes {
   const read = (file: string): FileBytes => {
     const bytes = bytesOfFile(file);
     if (holdsTraces(bytes)) return bytes;
-    throw new CommandError('this holds no traces, and only traces are read from several files at once');
+    throw new CommandError('this holds no traces, and only traces are read together with traces');
   };
-  const parts = files.map((file) => inFile(file, () => read(file)));
+  const parts = [first, ...more.map((file) => inFile(file, () => read(file)))];
   return joinBytes([...parts.filter((part) => !isGzip(part)), ...parts.filter(isGzip)]);
 }
 
@@ -126,7 +122,7 @@ export type InputOptions = {
   /** Reads a drawing as a system. */
   readonly simulate?: true | undefined;
   readonly terminal?: Terminal;
-  /** Further files of traces. */
+  /** Further files of traces, of Compose or of Kubernetes. */
   readonly more?: readonly string[] | undefined;
 };
 
@@ -149,8 +145,16 @@ async function loadWith<Value>(
   more: readonly string[] = [],
 ): Promise<Value> {
   const files = [file, ...more];
-  const bytes = more.length > 0 ? joinTraces(files) : inFile(file, () => bytesOfFile(file));
-  const loading = loadFile(file, bytes, catalog, options);
+  const isFolder = files.map((each) => inFile(each, () => statSync(each).isDirectory())).includes(true);
+  const bytes = isFolder ? null : inFile(file, () => bytesOfFile(file));
+  const isOne = bytes && (more.length === 0 || inFile(file, () => holdsTraces(bytes)));
+  if (!isOne && Object.keys(options.capture ?? {}).length > 0) throw new InputError('capture.options');
+  const loading = isOne
+    ? loadFile(file, more.length > 0 ? joinTraces(bytes, more) : bytes, catalog, options)
+    : loadFiles(
+        inFile(file, () => listFiles(files)),
+        catalog,
+      );
   return loading.then(take).catch((error: unknown) => Promise.reject(inFileError(files.join(' + '), error)));
 }
 
@@ -192,7 +196,14 @@ export async function loadTrusted<Value>(
     file,
     catalog,
     take,
-    { readBeside, capture, mask, simulate, readPackets: readWithProgress(terminal) },
+    {
+      readBeside,
+      readIncluded: readBelow([path.dirname(file)]),
+      capture,
+      mask,
+      simulate,
+      readPackets: readWithProgress(terminal),
+    },
     more,
   );
 }
@@ -255,7 +266,7 @@ export async function findRun(
 
 /** Rejects the options for files when the input is not a file. @throws InputError */
 function refuseOptions({ capture = {}, more = [] }: InputOptions): void {
-  if (more.length > 0) throw new CommandError('too many arguments: only files of traces are read several at once');
+  if (more.length > 0) throw new CommandError('too many arguments: only files are read several at once');
   if (Object.keys(capture).length > 0) throw new InputError('capture.options');
 }
 

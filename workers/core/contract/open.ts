@@ -116,4 +116,8 @@ export type Offer = PlacementText & {
 export type FileSummary =
   | GraphSummary
   | PacketsSummary
-  | { readonly kind: 'scenario' | 'recording' | 'capture'; readonly title: string };
+  | {
+      readonly kind: 'scenario' | 'recording' | 'capture';
+      readonly title: string;
+      readonly skipped?: readonly string[];
+    };

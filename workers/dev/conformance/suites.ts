@@ -1,5 +1,6 @@
 import { haproxySuite } from './balancing/haproxy.ts';
 import { nginxSuite } from './balancing/nginx.ts';
+import { composeSuite } from './compose/suite.ts';
 import { consulSuite } from './consul/suite.ts';
 import { membersSuite } from './etcd/members.ts';
 import { etcdSuite } from './etcd/suite.ts';
@@ -47,6 +48,7 @@ export const suites: readonly Suite[] = [
   zookeeperSuite,
   consulSuite,
   tsharkSuite,
+  composeSuite,
   faultsSuite(shop),
   faultsSuite(orders),
   predictionSuite,

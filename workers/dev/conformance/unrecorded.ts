@@ -19,6 +19,15 @@ export const unrecorded: { readonly [suite: string]: Unrecorded } = {
       '3 cases: after losses, the window may differ from Linux’s by one segment, which can add a round trip. Without SACK, three duplicate ACKs for the first segment may not cause a fast retransmit on Linux',
     ],
   },
+  // Seeds 51 to 200.
+  compose: {
+    cases: 150,
+    differing: 1,
+    differences: [
+      '1 case: after a chain of `extends` that sets a variable, changes it and sets it back, Compose keeps the change, and Netsplit the last value',
+      'Not generated: `!reset` of a single variable, which Compose ignores where the earlier variables are a list, and Netsplit follows',
+    ],
+  },
   // Seeds 5001 to 5100.
   etcd: {
     cases: 100,

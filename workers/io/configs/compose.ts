@@ -1,30 +1,28 @@
 /** A Compose file (compose-spec.io): its services become parts, and `depends_on` gives the call graph. */
 import type { JsonObject } from '../../core/util/json.ts';
 import { SECOND } from '../../core/model/time.ts';
-import { parseYaml, withPlainSpaces } from '../scenarios/short/yaml.ts';
+import { fileError } from '../text/file-error.ts';
+import { InputError } from '../text/input-error.ts';
 import type { Variable } from './addresses.ts';
 import { proxyTime } from './backends.ts';
-import { withDefaults, withExtended } from './compose-spec.ts';
+import { loadCompose } from './compose-spec.ts';
 import { importContainers, type Container } from './containers.ts';
-import { Field, wholeNumberOf } from './field.ts';
-import { SECONDS_MAX, type Imported } from './imported.ts';
+import { Field } from './field.ts';
+import { SECONDS_MAX, shortened, type Imported } from './imported.ts';
+import { nameOf, type ReadFile } from './paths.ts';
 import { ROLE_LABEL } from './roles.ts';
 
 /** Fields without effect on a run: a container's build, names, network, storage and isolation. */
 const HARMLESS =
-  /^(version|name|x-.*|build|develop|platform|pull_policy|ports|networks|volumes|tmpfs|secrets|logging|user|working_dir|cap_(add|drop)|security_opt|read_only|privileged|init|stop_signal|tty|stdin_open|deploy\.labels)$/;
-
-/** Compose has its own YAML tags for merging files. They do not matter for a single file. */
-const withoutTags = (text: string): string =>
-  text.replace(/(?<=\s)!(reset|override)\b/g, (tag) => ' '.repeat(tag.length));
+  /^(version|name|profiles|x-.*|build|develop|platform|pull_policy|ports|networks|volumes|tmpfs|secrets|logging|user|working_dir|cap_(add|drop)|security_opt|read_only|privileged|init|stop_signal|tty|stdin_open|deploy\.labels)$/;
 
 const listTexts = (service: Field, ...path: readonly string[]): readonly string[] =>
-  service.list(...path).flatMap((item) => item.parse(withDefaults) ?? []);
+  service.list(...path).flatMap((item) => item.text() ?? []);
 
 /** Variables, labels and dependencies are a mapping, or a list of `NAME=VALUE`. */
 function listPairs(field: Field): readonly Variable[] {
   return field.read().children.map((item) => {
-    const text = item.parse(withDefaults);
+    const text = item.text();
     const [, name = '', value] = /^([^=]*)(?:=(.*))?$/s.exec(text ?? '') ?? [];
     return item.name === '' ? [name, value] : [item.name, text];
   });
@@ -45,12 +43,8 @@ function readLifecycle(service: Field): JsonObject {
   };
 }
 
-function readContainer(service: Field, hosts: ReadonlyMap<string, string>, jobs: readonly Field[]): Container {
+function readContainer(service: Field, hosts: ReadonlyMap<string, string>, isOff: boolean): Container {
   const { name } = service;
-  // A service with `profiles` runs only when one of them is asked for; without any, the empty one is.
-  const profiles = listTexts(service, 'profiles');
-  const isOff = (profiles.length > 0 && !profiles.includes('')) || jobs.some((job) => job.name === name);
-  const readCount = (field: Field) => field.parse((text) => wholeNumberOf(withDefaults(text)));
   const words = [...listTexts(service, 'entrypoint'), ...listTexts(service, 'command')];
   const links = listTexts(service, 'links').map((link) => link.split(':')[0]!);
   const published = [...listTexts(service, 'ports'), ...listTexts(service, 'ports', 'target')];
@@ -61,7 +55,7 @@ function readContainer(service: Field, hosts: ReadonlyMap<string, string>, jobs:
     build: service.at('build').value,
     command: words.join(' '),
     role: new Map(listPairs(service.at('labels'))).get(ROLE_LABEL) ?? (isOff ? 'none' : undefined),
-    replicas: readCount(service.at('deploy', 'replicas')) ?? readCount(service.at('scale')) ?? 1,
+    replicas: service.at('deploy', 'replicas').count() ?? service.at('scale').count() ?? 1,
     // Of `8080:80/tcp`, the port inside the container is 80.
     ports: [...published, ...listTexts(service, 'expose')].map((port) => Number.parseInt(port.split(':').at(-1)!, 10)),
     isPublic: published.length > 0,
@@ -82,12 +76,37 @@ function listHostNames(service: Field): readonly string[] {
   return [service.name, ...listTexts(service, 'container_name'), ...listTexts(service, 'hostname'), ...aliases];
 }
 
-export function importCompose(text: string): Imported {
-  const file = new Field('', withExtended(parseYaml(withoutTags(withPlainSpaces(text))).value));
+/**
+ * @param paths files that are merged in this order
+ * @throws InputError
+ */
+export function importCompose(paths: readonly string[], read: ReadFile): Imported {
+  const { model, inactive, missing } = loadCompose(paths, read);
+  const file = new Field('', model);
   const services = file.at('services').read().children;
+  if (services.length === 0 && missing.length > 0) throw fileError('config.include', { names: missing.map(shortened) });
   const hosts = new Map(services.flatMap((service) => listHostNames(service).map((host) => [host, service.name])));
   const needed = services.flatMap((service) => service.at('depends_on').children);
   const jobs = needed.filter((one) => one.at('condition').value === 'service_completed_successfully');
-  const imported = importContainers(services.map((service) => readContainer(service, hosts, jobs)));
-  return { ...imported, leftOut: [...imported.leftOut, ...file.listUnread(HARMLESS)] };
+  const off = [...inactive, ...jobs.map(({ name }) => name)];
+  const imported = importContainers(
+    services.map((service) => readContainer(service, hosts, off.includes(service.name))),
+  );
+  const unread = missing.map((path) => ({ name: 'include', owner: nameOf(path) }));
+  return { ...imported, leftOut: [...imported.leftOut, ...unread, ...file.listUnread(HARMLESS)] };
+}
+
+/** The other files that a file includes or extends. */
+export function listReferred(path: string, read: ReadFile): readonly string[] {
+  const referred = new Set<string>();
+  try {
+    loadCompose([path], (other) => {
+      if (other !== path) referred.add(other);
+      return read(other);
+    });
+  } catch (error) {
+    // The import itself reports it, and names the file.
+    if (!(error instanceof InputError)) throw error;
+  }
+  return [...referred];
 }

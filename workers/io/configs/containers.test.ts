@@ -16,7 +16,8 @@ const summary = ({ document, leftOut }: Imported) => ({
 });
 
 describe('Compose', () => {
-  const compose = (...services: readonly string[]) => summary(importCompose(`services:\n  ${services.join('\n  ')}`));
+  const importText = (text: string) => importCompose(['given'], (path) => (path === 'given' ? text : undefined));
+  const compose = (...services: readonly string[]) => summary(importText(`services:\n  ${services.join('\n  ')}`));
   const web = 'web: { image: ours, ports: ["80:80"] }';
 
   test('a service takes from the one that it extends what it does not set itself', () => {
@@ -123,7 +124,7 @@ describe('Compose', () => {
   });
 
   test.each(['\r  ', '\n\u00a0\u00a0'])('lines may begin with %j, as in manifests', (start) => {
-    expect(summary(importCompose(`services:${start}${web}`))).toEqual(compose(web));
+    expect(summary(importText(`services:${start}${web}`))).toEqual(compose(web));
   });
 
   test('brokers of one name are a cluster, and others stand beside it', () => {

@@ -23,11 +23,15 @@ function isTypedSystem(whole: string): boolean {
 
 export function isCompose(text: string): boolean {
   if (isTypedSystem(text) || /^services:\s*[-[]/m.test(text)) return false;
-  return /^["']?services["']?[ \t]*:/m.test(text) && !/^(parts|run)[ \t]*:/m.test(text);
+  return /^["']?(services|include)["']?[ \t]*:/m.test(text) && !/^(parts|run)[ \t]*:/m.test(text);
 }
 
 export const isKubernetes = (text: string): boolean =>
   /^[ \t]{0,4}"?apiVersion"?[ \t]*:(?! netsplit)/m.test(text) && /^[ \t]{0,4}"?kind"?[ \t]*:/m.test(text);
+
+/** The file from which `kustomize` makes manifests. Flux has a resource of that kind too. */
+export const isKustomization = (text: string, path = ''): boolean =>
+  /(^|\/)kustomization\.ya?ml$/i.test(path) || /^apiVersion: *["']?kustomize\.config\./m.test(text);
 
 const KAFKA_KEY =
   /^[ \t]*(spring\.kafka\.|(bootstrap\.servers|acks|linger\.ms|group\.id|log\.dirs?|num\.partitions|process\.roles|broker\.id)[ \t]*[=:])/m;

@@ -15,6 +15,8 @@ export type Imported = {
   readonly document: JsonObject;
   /** The file's settings that the scenario lacks. */
   readonly leftOut: readonly Omission[];
+  /** The files of a folder, or of several, that were not read. */
+  readonly skipped?: readonly string[];
   /** The parts' kinds were guessed, and a label can correct them. */
   readonly guessesRoles?: true;
   /** The parts and their arrows were guessed from a drawing, and the page offers to correct them. */
@@ -53,7 +55,7 @@ const NAME_LENGTH_MAX = 100;
 
 export const shortened = (name: string): string => name.slice(0, NAME_LENGTH_MAX);
 
-const firstOf = (names: readonly string[], most: number): readonly string[] =>
+export const firstOf = (names: readonly string[], most: number): readonly string[] =>
   names.length > most ? [...names.slice(0, most), `… +${names.length - most}`] : names;
 
 /** Each name once, with its owners: `resources (web, api)`. */

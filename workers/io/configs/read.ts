@@ -3,14 +3,15 @@ import type { Registry } from '../../core/model/protocol.ts';
 import { objectIn } from '../../core/util/json.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { expandShort } from '../scenarios/short/expand.ts';
-import { listNames, shortened, type Imported } from './imported.ts';
+import { firstOf, listNames, shortened, type Imported } from './imported.ts';
 
 const LIMITS_MAX = 100;
+const SKIPPED_MAX = 20;
 
 /** @throws InputError */
 export function expandImported(
   system: string,
-  { document, leftOut, guessesRoles, drawn, selectors = [], proxies = [] }: Imported,
+  { document, leftOut, guessesRoles, drawn, skipped = [], selectors = [], proxies = [] }: Imported,
   fileName: string,
   registry: Registry,
 ): Scenario {
@@ -20,6 +21,7 @@ export function expandImported(
   const imported = {
     from: system,
     leftOut: listNames(leftOut),
+    ...(skipped.length > 0 && { skipped: firstOf(skipped, SKIPPED_MAX).map(shortened) }),
     ...(limits.length > 0 && { limits }),
     ...(guessesRoles && { guessesRoles }),
     ...(drawn && { drawn }),

@@ -4,7 +4,7 @@ import { InputError, shown } from '../text/input-error.ts';
 import { tableIn, type Row } from '../text/table.ts';
 import { plainName } from './attributes.ts';
 import { isCostName } from './costs.ts';
-import { endColumns } from './detect.ts';
+import { endColumns, NESTED_START } from './detect.ts';
 import { NODES_MAX, type Graph, type Note } from './graph.ts';
 import { findMatrix, isNoCost, readMatrix, refuseDenseMatrix } from './matrix.ts';
 import { Mentions } from './mentions.ts';
@@ -243,7 +243,13 @@ export function readGraphTable(text: string, name: string): Graph {
   const isList =
     header && (!matrix?.names || (matrix.names.length <= 3 && body[0]?.fields.length === matrix.names.length));
   if (matrix && !isList) return readMatrix(matrix, rows, name);
-  if (!header) return readEdges(tableByShape(rows), name);
+  if (!header) {
+    const graph = readEdges(tableByShape(rows), name);
+    // In a program, a tuple is as often an arc as an edge, so the choice is stated, and the user is told.
+    return NESTED_START.test(text.slice(0, 10_000))
+      ? { ...graph, stated: { ...graph.stated, directed: false } }
+      : graph;
+  }
   const names = header.fields;
   const edges = body.filter((row) => isFilled(row) && row.fields.join() !== names.join());
   return readEdges({ names, ends: endColumns(names)!, rows: edges }, name);

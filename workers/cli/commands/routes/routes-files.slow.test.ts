@@ -51,7 +51,7 @@ test.each<[string, string[], string]>([
   ['c a test\np sp 3 3\na 1 2 5\na 2 3 1\na 3 1 1', ['--directed'], '2=5 3=6; edge-list-counts'],
   ['P -> Q: 5\nQ -> R: 1\nR -> P: 1', [...weight, '--directed'], 'Q=5 R=6;'],
   ['leaf-a core 5\ncore leaf-b 1\nleaf-a leaf-b 8', weight, 'core=5 leaf-b=6;'],
-  ["edges = [('P', 'Q', 5), ('Q', 'R', 1), ('P', 'R', 8)]", weight, 'Q=5 R=6;'],
+  ["edges = [('P', 'Q', 5), ('Q', 'R', 1), ('P', 'R', 8)]", weight, 'Q=5 R=6; both-ways'],
   ["graph = {'P': {'Q': 5}, 'Q': {'R': 1}, 'R': {'P': 1}}", [], 'Q=5 R=6; read-directed'],
   ['{"P": [["Q", 5]], "Q": [["P", 5]]}', [], 'Q=5;'],
   ['source,target,weight\nQ,P,7\nP,Q,2\nQ,R,1', weight, 'P=7 R=1; both-ways'],

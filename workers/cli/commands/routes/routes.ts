@@ -228,7 +228,7 @@ function readingWarnings(graph: Graph, options: RoutesOptions): Warning[] {
     if (!options.directed) warnings.push({ key: 'warning.read-directed', args: { count: single } });
   } else if (count > 0) {
     warnings.push({ key: count === 1 ? 'warning.one-way-edge' : 'warning.one-way-edges', args: { count } });
-  } else if (isPaired || graph.stated?.cost !== undefined) {
+  } else if (isPaired || graph.stated?.cost !== undefined || graph.stated?.directed === false) {
     warnings.push({ key: 'warning.both-ways', args: { count: single } });
   }
   return warnings;

@@ -4,6 +4,7 @@ import { parseYamlDocuments } from '../../scenarios/short/yaml.ts';
 import { fileError } from '../../text/file-error.ts';
 import { balancerSettings } from '../backends.ts';
 import { importContainers, type Container } from '../containers.ts';
+import { isKustomization } from '../detect.ts';
 import { Field } from '../field.ts';
 import type { Imported, Omission } from '../imported.ts';
 import { failoverSettings } from '../nginx.ts';
@@ -134,6 +135,7 @@ function parseManifests(text: string): readonly Json[] {
 }
 
 export function importKubernetes(text: string): Imported {
+  if (isKustomization(text)) throw fileError('config.kustomize');
   const resources = parseManifests(text).flatMap((document) => listResources(new Field('', document)));
   if (resources.length > RESOURCES_MAX) {
     throw fileError('config.resources', { count: resources.length, maximum: RESOURCES_MAX });

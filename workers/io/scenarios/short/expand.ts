@@ -60,6 +60,7 @@ export const plainKeys = {
     fields: {
       from: { type: 'text' },
       leftOut: { type: 'text', list: true, optional: true },
+      skipped: { type: 'text', list: true, optional: true },
       limits: {
         type: 'object',
         fields: { name: { type: 'text' }, maximum: { type: 'integer', minimum: 0 } },
@@ -220,6 +221,7 @@ export function importWarnings({ imported }: JsonObject) {
   return [
     { key: 'warning.imported', args: { from } } as const,
     ...warningIf(names.length > 0, 'warning.left-out', { from, names, count: names.length }),
+    ...warningIf(listed('skipped').length > 0, 'warning.skipped-files', { names: listed('skipped') }),
     ...limits.map((limit) => ({ key: 'warning.import-limit', args: { from, ...limit } }) as const),
     ...warningIf(imported['guessesRoles'] === true, 'warning.guessed-roles'),
     ...warningIf(imported['drawn'] === true, 'warning.guessed-drawing'),

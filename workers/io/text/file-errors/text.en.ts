@@ -69,6 +69,15 @@ const plain = {
   'config.no-queues': 'These RabbitMQ definitions have no queue, so no message could go anywhere.',
   'config.no-services': 'This file has no container that serves requests or messages.',
   'config.role': 'The label {label} of {place} must be one of: {roles}.',
+  'config.kustomize': 'This is a source of Kustomize. Render it first, and open what “kubectl kustomize” makes of it.',
+  'config.none':
+    'These files hold no Kubernetes manifests and no Compose file. Other files, except traces, are opened one at a time.',
+  'config.which-compose':
+    'This folder has several Compose files, and no compose.yaml: {names}. Open those that you mean.',
+  'config.include':
+    'This Compose file includes {names}, which is read only from the file’s own folder or below it. On the page, drop that folder.',
+  'config.broken-file': 'The file {file} is no valid YAML. Open it alone to see where.',
+  'config.many-files': 'That makes more than {maximum} files; open a folder with fewer.',
   'config.template': 'This is a template of Helm. Open what “helm template” makes of it.',
   'config.resources': 'These manifests have {count} resources; at most {maximum} are read.',
   'config.no-parts': 'Kubernetes manifests or a Compose file are expected, beside a recording of services.',

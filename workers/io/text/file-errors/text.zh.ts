@@ -59,6 +59,13 @@ const plain: Plain = {
   'config.no-queues': '这份 RabbitMQ 定义里没有队列，消息无处可去。',
   'config.no-services': '这个文件里没有处理请求或消息的容器。',
   'config.role': '{place} 的标签 {label} 只能是：{roles}。',
+  'config.kustomize': '这是 Kustomize 的源文件，请先渲染，再打开“kubectl kustomize”生成的结果。',
+  'config.none': '这些文件里既没有 Kubernetes 清单，也没有 Compose 文件。除链路追踪数据外，其他文件一次只能打开一个。',
+  'config.which-compose': '这个文件夹里没有 compose.yaml，却有多个 Compose 文件：{names}。请直接打开你要的那几个。',
+  'config.include':
+    '这个 Compose 文件引用了 {names}，而被引用的文件只能从它所在的文件夹及子文件夹读取。在页面上，请把整个文件夹拖进来。',
+  'config.broken-file': '文件 {file} 不是合法的 YAML；单独打开它可以看到出错的位置。',
+  'config.many-files': '涉及的文件超过了 {maximum} 个，请打开文件少一些的文件夹。',
   'config.template': '这是 Helm 模板，请打开“helm template”生成的结果。',
   'config.resources': '这些清单包含 {count} 个资源，最多只能读取 {maximum} 个。',
   'config.no-parts': '这里需要 Kubernetes 清单或 Compose 文件，并且记录中要有服务。',

@@ -49,6 +49,7 @@ export const texts = {
   'warning.compared':
     '{from} → {to}: recorded {rate} and {latency}; first simulated {simulatedRate} and {simulatedLatency}.',
   'warning.not-simulated': 'Recorded but not simulated: {names}.',
+  'warning.skipped-files': 'These files were skipped: {names}.',
   'warning.left-out': 'Left out of the {from} file, {count} in all: {names}.',
   'warning.many-nodes':
     '{what} runs well on up to {maximum} nodes, and here it runs on {count}: the run may take minutes and much memory.',

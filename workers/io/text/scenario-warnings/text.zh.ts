@@ -42,6 +42,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.guessed-sampling': '负载按记录下来的链路计算。如果采样率是十分之一，请把“scale”设为 10。',
   'warning.compared': '{from} → {to}：记录中为 {rate}、{latency}；最初的模拟为 {simulatedRate}、{simulatedLatency}。',
   'warning.not-simulated': '记录中有、但没有模拟的：{names}。',
+  'warning.skipped-files': '跳过了这些文件：{names}。',
   'warning.left-out': '{from} 文件里有 {count} 项没有采用：{names}。',
   'warning.many-nodes': '{what} 在 {maximum} 个节点以内运行流畅，这里有 {count} 个，可能要算好几分钟，并占用大量内存。',
   'warning.many-links':
