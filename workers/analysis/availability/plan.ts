@@ -11,16 +11,16 @@ import {
   readPeriod,
   type StatedFailure,
 } from '../../core/model/stated-failures.ts';
-import { SECOND } from '../../core/model/time.ts';
+import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { objectIn, type JsonObject } from '../../core/util/json.ts';
 import { grouped } from '../../core/util/list.ts';
 import { expandShort } from '../../io/scenarios/short/expand.ts';
 import { findPartNode } from '../../io/scenarios/short/part-nodes.ts';
 import { expansionOf } from '../../io/scenarios/short/source.ts';
 import { fileError } from '../../io/text/file-error.ts';
-import { listBackups } from '../../protocols/systems/parts/calls.ts';
-import type { Part } from '../../protocols/systems/parts/part.ts';
-import { countBacklogMax } from '../../protocols/systems/parts/reactions.ts';
+import { listBackups } from '../../protocols/systems/parts/backups.ts';
+import { numberOf, type Part } from '../../protocols/systems/parts/part.ts';
+import { countBacklogMax, listTimers } from '../../protocols/systems/parts/reactions.ts';
 import type { Runnable } from '../runs/run.ts';
 import { groupNodes, isBroker, isExempt, type Listed } from '../weak-spots/failures.ts';
 import { planTrials } from '../weak-spots/plan.ts';
@@ -62,8 +62,9 @@ function findNodeFailures(subject: Runnable, kernel: Kernel, { fault: kind, even
     repair: some.map(({ spec }): Intervention => ({ kind: kind === 'pause' ? 'resume' : 'restart', node: spec.id })),
   });
   const fault = kind === 'pause' ? kind : 'crash';
-  if (isRegion)
+  if (isRegion) {
     return [{ fault, kind: 'region', target: name, region: name, targets: [targetOf(name, nodes)] } as const];
+  }
   // Which brokers share a partition does not show in their traffic.
   const equals = groupNodes(kernel, nodes).flatMap(({ items }) =>
     isBroker(kernel, items[0]!) ? items.map((node) => [node]) : [items],
@@ -115,14 +116,18 @@ function listDrafts(subject: Runnable, kernel: Kernel): Draft[] {
   );
 }
 
-function completed(draft: Draft, { failure, duration, reactsAfterMs }: FailureTrial, parts: readonly Part[]) {
+function completed(draft: Draft, { failure, duration }: FailureTrial, parts: readonly Part[]): FailureClass {
   const failed = parts.filter(({ name }) => failure.kind === 'region' || failure.parts.includes(name));
+  const backups = failed.flatMap((part) => listBackups(parts, part));
+  const caches = backups.filter(({ is }) => is === 'cache');
+  const toSeconds = (times: readonly Nanoseconds[]) => [...new Set(times.map((time) => Math.ceil(time / SECOND)))];
   return {
     ...draft,
     failure,
-    backups: failed.flatMap((part) => listBackups(parts, part)).map(({ name }) => name),
+    backups: [...failed, ...backups].map(({ name }) => name),
     reactedS: Math.ceil(duration / SECOND),
-    timerS: reactsAfterMs ? Math.ceil(reactsAfterMs / 1000) : null,
+    timersS: toSeconds(listTimers(parts, failed, failure.fault).filter((time) => time >= duration)),
+    ttlsS: toSeconds(caches.map((cache) => numberOf(cache, 'ttl')).filter((time) => time >= duration)),
     backlogMax: countBacklogMax(parts, failed),
   };
 }

@@ -12,67 +12,22 @@ import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts'
 import { endOfLoad } from '../../core/model/trace.ts';
 import { isGrowing } from '../../core/model/work/queue.ts';
 import { fileError } from '../../io/text/file-error.ts';
-import { isBeyondChance, isNotable } from '../runs/effect/effect.ts';
 import { forkKernel, type Runnable } from '../runs/run.ts';
 import { withActions } from '../runs/with-actions.ts';
 import { runUntil } from '../weak-spots/period.ts';
 import { countPendingInstances } from '../weak-spots/system/faults.ts';
-import { findSaturated, observe } from '../weak-spots/system/observation.ts';
 import { awaitRecovery, settle } from '../weak-spots/trial.ts';
 import { pickTargets } from './report/combinations.ts';
-import { addTallies, noTally, shareOf, tallyBetween } from './report/tally.ts';
+import { addTallies, noTally, tallyBetween } from './report/tally.ts';
+import { runUntilSteady } from './steady.ts';
 import { Watch } from './watch.ts';
 
 /** Spread evenly over timers of 1, 2, 5 and 10 s, which would otherwise always meet a failure at the same phase. */
 const OFFSETS = [1250, 3750, 6250, 8750].map((milliseconds) => milliseconds * MILLISECOND);
-/** The straight line is measured for at least this long, and for twice as long while it is in doubt. */
-const WINDOW_S = 30;
-/** A thin harm may come in rounds, as when a dead server is tried again after each ejection. */
-const WINDOW_THIN_S = 120;
-const WINDOW_MAX_S = 480;
-/** So many bad units give their share well enough. */
-const BAD_ENOUGH = 100;
-/** With so many of a group's units bad, a longer queue changes little. */
-const NEARLY_ALL = 0.9;
-const EVENTS_MAX = { window: 400_000, timer: 3_000_000 };
 const HEALTHY = { units: 5000, events: 150_000, seconds: 3600 };
+/** The healthy run grows by this step. A load that has paused for so long has ended. */
+const STEP_S = 30;
 const DEPLOY_MAX_S = 3600;
-
-function hasSettledShare({ groups }: Watch, from: number, to: number): boolean {
-  return groups.every(({ totals }) => {
-    const middle = (from + to) / 2;
-    const [a, b] = [tallyBetween(totals, from, middle), tallyBetween(totals, middle, to)];
-    const variance = shareOf(addTallies(a, b)) * (1 / Math.max(1, a.judged) + 1 / Math.max(1, b.judged));
-    return !isNotable(shareOf(a), shareOf(b)) || !isBeyondChance(shareOf(a) - shareOf(b), variance);
-  });
-}
-
-/** @returns the start of the period in which harm grows in a straight line, and the run at that time */
-function runUntilSteady(watch: Watch, classes: readonly FailureClass[], forS: number) {
-  watch.runTo(Math.min(forS, Math.max(...classes.map(({ reactedS }) => reactedS))));
-  const timers = classes.flatMap(({ timerS }) => timerS ?? []);
-  const reachable = timers.filter((timerS) => timerS * watch.eventsPerS <= EVENTS_MAX.timer);
-  watch.runTo(Math.min(forS, Math.ceil(1.25 * Math.max(0, ...reachable))));
-  const eventsBefore = watch.kernel.world.event;
-  let start = watch.save();
-  for (let window = WINDOW_S; ; window *= 2) {
-    const [from, to] = [start.seconds, start.seconds + window];
-    watch.runTo(Math.min(forS, to));
-    if (watch.seconds >= forS) return null;
-    const tallies = watch.groups.map(({ totals }) => tallyBetween(totals, from, to));
-    const observations = [observe(start.kernel, start.time), observe(watch.kernel, watch.time)];
-    const fillsUp = watch.hasGrownSince(start) || findSaturated(observations, classes[0]!.failure) !== undefined;
-    const isThin = watch.groups.some(({ totals }, at) => totals.at(-1)!.bad > 0 && tallies[at]!.bad < BAD_ENOUGH);
-    const isSettled = hasSettledShare(watch, from, to);
-    const isInDoubt =
-      !isSettled ||
-      (isThin && window < WINDOW_THIN_S) ||
-      (fillsUp && tallies.every((each) => shareOf(each) < NEARLY_ALL));
-    const isSpent = window >= WINDOW_MAX_S || watch.kernel.world.event - eventsBefore > EVENTS_MAX.window / 2;
-    if (!isInDoubt || (isSpent && (isSettled || window >= WINDOW_THIN_S))) return start;
-    if (!isSettled) start = watch.save();
-  }
-}
 
 /** Repairs a copy of the run, and follows it until it has recovered. @returns each group's work in that time */
 function recover(failing: Kernel, time: Nanoseconds, repair: readonly Intervention[], plan: AvailabilityPlan) {
@@ -102,7 +57,7 @@ function recover(failing: Kernel, time: Nanoseconds, repair: readonly Interventi
 function runHealthy(watch: Watch): void {
   const isEnough = (): boolean =>
     watch.groups[0]!.totals.at(-1)!.judged >= HEALTHY.units || watch.seconds * watch.eventsPerS >= HEALTHY.events;
-  do watch.runTo(watch.seconds + WINDOW_S);
+  do watch.runTo(watch.seconds + STEP_S);
   while (!isEnough() && watch.seconds < HEALTHY.seconds);
 }
 
@@ -124,13 +79,6 @@ function start(subject: Runnable, plan: AvailabilityPlan, trial: AvailabilityTri
   return new Watch(kernel, time - 1);
 }
 
-/** The first timer or limit of the design that a failure reaches after its trial has ended. */
-function findUnreached(classes: readonly FailureClass[], lengthS: number, forS: number, growthPerS: number) {
-  const times = classes.flatMap(({ timerS, backlogMax }) => [timerS ?? 0, growthPerS && backlogMax / growthPerS]);
-  const unreached = times.filter((seconds) => seconds > lengthS && seconds < forS);
-  return unreached.length > 0 ? Math.min(...unreached) : null;
-}
-
 /** @throws InputError where the run halts, or its load ends */
 export function sampleTrial(subject: Runnable, plan: AvailabilityPlan, trial: AvailabilityTrial): TrialSample {
   const classes = trial.classes.map((index) => plan.classes[index]!);
@@ -139,13 +87,12 @@ export function sampleTrial(subject: Runnable, plan: AvailabilityPlan, trial: Av
   if (classes.length === 0) runHealthy(watch);
   else if (trial.forS === null) runDeploy(watch, classes[0]!);
   const { lastOfferedAt } = runUntil(watch.kernel, watch.time).headline;
-  if (lastOfferedAt <= endOfLoad(subject.scenario.processes) && lastOfferedAt < watch.time - WINDOW_S * SECOND) {
+  if (lastOfferedAt <= endOfLoad(subject.scenario.processes) && lastOfferedAt < watch.time - STEP_S * SECOND) {
     throw fileError('availability.no-requests');
   }
   const repair = pickTargets(plan.classes, trial.classes)!.flatMap((target) => target.repair);
   const last = classes.length > 0 ? recover(watch.kernel, watch.time, repair, plan) : null;
-  const growth = steady && watch.hasGrownSince(steady) ? watch.countWaiting() - steady.waiting : 0;
-  const earlier = growth > 0 ? recover(steady!.kernel, steady!.time, repair, plan) : null;
+  const earlier = steady?.hasGrown ? recover(steady.start.kernel, steady.start.time, repair, plan) : null;
   return {
     groups: watch.groups.map(({ key, group, totals }) => ({
       group,
@@ -153,8 +100,9 @@ export function sampleTrial(subject: Runnable, plan: AvailabilityPlan, trial: Av
       recovery: last?.tallyOf(key) ?? noTally,
       ...(earlier && { earlierRecovery: earlier.tallyOf(key) }),
     })),
-    steadyFromS: steady?.seconds ?? null,
-    unreachedS: steady && findUnreached(classes, watch.seconds, trial.forS!, growth / (watch.seconds - steady.seconds)),
+    steadyFromS: steady?.start.seconds ?? null,
+    unreachedS: steady?.unreached?.afterS ?? null,
+    unknownS: steady?.unreached?.unknownS ?? 0,
     hasRecovered: last?.hasRecovered ?? true,
   };
 }

@@ -30,8 +30,10 @@ export type FailureClass = {
   readonly backups: readonly string[];
   /** When the design has reacted, as far as weak spots wait for it. */
   readonly reactedS: number;
-  /** The design's slowest timer, if that is later. */
-  readonly timerS: number | null;
+  /** The design's timers that are later. */
+  readonly timersS: readonly number[];
+  /** The times to live of the caches that hide the failure. Their entries expire one by one, from its start on. */
+  readonly ttlsS: readonly number[];
   /** The stated limit on the messages that pile up meanwhile; 0 if there is none. */
   readonly backlogMax: number;
 };
@@ -75,6 +77,8 @@ export type TrialSample = {
   readonly steadyFromS: number | null;
   /** A timer or a limit that the failure reaches, and the trial did not. */
   readonly unreachedS: number | null;
+  /** The seconds of the failure for which that may change the harm. */
+  readonly unknownS: number;
   readonly hasRecovered: boolean;
 };
 

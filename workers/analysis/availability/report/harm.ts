@@ -8,6 +8,10 @@ export type Measured = { readonly value: number; readonly margin: number };
 
 /** Standard errors for an interval of 95%. */
 const Z = 2;
+/** The phase of the design's timers moves a reaction by about so many seconds at most. */
+const PHASE_S = 10;
+/** Hours are drawn from one window, so only a load that differs by four standard errors counts as changed. */
+const LOAD_ERRORS = 4;
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
@@ -34,6 +38,12 @@ function listQuarters({ totals }: GroupSample, from: number): Tally[] {
   return [0, 1, 2, 3].map((at) => tallyBetween(totals, from + at * quarter, from + (at + 1) * quarter));
 }
 
+/** How many times more the work of a second varies than with Poisson arrivals, as where it comes in bursts. */
+function dispersionOf(samples: readonly GroupSample[], rate: number): number {
+  const counts = samples.flatMap(({ totals }) => totals.slice(1).map(({ judged }, at) => judged - totals[at]!.judged));
+  return Math.max(1, sum(counts.map((count) => (count - rate) ** 2)) / counts.length / rate);
+}
+
 const addAll = (tallies: readonly Tally[]): Tally => tallies.reduce((a, b) => addTallies(a, b), noTally);
 
 /** One group's work without any failure, beside which each failure's harm is measured. */
@@ -41,6 +51,7 @@ export class Harm {
   readonly healthy: Measured;
   readonly #key: string;
   readonly #rate: number;
+  readonly #dispersion: number;
   readonly #isBackground: boolean;
 
   /** @param hasOutage a backlog then takes time to build up, so only the second half counts */
@@ -51,6 +62,7 @@ export class Harm {
     const quarters = own.flatMap((each) => listQuarters(each, hasOutage ? each.totals.length / 2 : 0));
     const all = addAll(quarters);
     this.#rate = all.judged / all.seconds;
+    this.#dispersion = dispersionOf(own, this.#rate);
     this.healthy = { value: shareOf(all), margin: Math.max(marginOfShare(all), marginOfMean(quarters.map(shareOf))) };
   }
 
@@ -60,7 +72,8 @@ export class Harm {
    */
   #secondsOf({ seconds, judged, bad }: Tally): number {
     const usual = this.#rate * seconds;
-    const whole = isBeyondChance(judged - usual, usual) ? usual : judged;
+    const hasOtherLoad = Math.abs(judged - usual) > LOAD_ERRORS * Math.sqrt(this.#dispersion * usual);
+    const whole = hasOtherLoad ? usual : judged;
     const missing = this.#isBackground || bad <= 0 ? 0 : Math.max(0, whole - judged);
     const { value: share } = this.healthy;
     return whole > 0 && share < 1 ? (seconds * (bad + missing - share * (judged + missing))) / whole / (1 - share) : 0;
@@ -79,8 +92,12 @@ export class Harm {
     if (!own) return { ends: 0, line: 0, bad: 0, beyondS: 0, quarters: [] };
     const triedS = own.totals.at(-1)!.seconds;
     const beyondS = (lengthS ?? triedS) - triedS;
-    const tried = addTallies(tallyBetween(own.totals, 0, beyondS < -1e-6 ? lengthS! : own.totals.length), own.recovery);
-    const backlog = Math.max(-own.recovery.bad / this.#rate, this.#growthOf(own, sample.steadyFromS) * beyondS);
+    // Less piles up in a shorter failure, so it recovers sooner.
+    const tried =
+      beyondS < -1e-6
+        ? addTallies(tallyBetween(own.totals, 0, lengthS!), own.recovery, lengthS! / triedS)
+        : addTallies(own.totals.at(-1)!, own.recovery);
+    const backlog = this.#growthOf(own, sample.steadyFromS) * Math.max(0, beyondS);
     const quarters = sample.steadyFromS !== null && beyondS > 0 ? listQuarters(own, sample.steadyFromS) : [];
     const steady = addAll(quarters);
     const slope = steady.seconds > 0 ? this.#secondsOf(steady) / steady.seconds : 0;
@@ -98,17 +115,19 @@ export class Harm {
     const ofSlope =
       quarters.length > 0 ? Math.max(marginOfShare(addAll(quarters)), marginOfMean(quarters.map(shareOf))) : 0;
     // One trial meets the design's timers at one phase, and takes half as long to react at another.
-    const ofPhase = samples.length === 1 ? meanOf('ends') / 2 : marginOfMean(measured.map(({ ends }) => ends));
+    const ends = Math.abs(meanOf('ends'));
+    const ofPhase =
+      samples.length === 1 ? Math.min(ends / 2, PHASE_S + ends / 20) : marginOfMean(measured.map((each) => each.ends));
     const ofCount = (Z * Math.sqrt((Math.max(0, meanOf('bad')) + 1) / samples.length)) / this.#rate;
-    const margin = Math.hypot(ofSlope * meanOf('beyondS'), Math.max(Math.abs(ofPhase), ofCount));
+    const margin = Math.hypot(ofSlope * meanOf('beyondS'), Math.max(ofPhase, ofCount));
     return { value: Math.max(0, meanOf('ends') + meanOf('line')), margin };
   }
 
   /** The bad seconds of which it is not known whether they come, and whether they stay away, after a later timer. */
   unknownOf(samples: readonly TrialSample[], lengthS: number): readonly [more: number, fewer: number] {
-    const [{ unreachedS }] = samples as [TrialSample];
-    if (unreachedS === null) return [0, 0];
+    const [{ unknownS }] = samples as [TrialSample];
+    if (unknownS === 0) return [0, 0];
     const share = Math.min(1, Math.max(0, this.#measure(samples[0]!, lengthS).line / lengthS));
-    return [(1 - share) * (lengthS - unreachedS), share * (lengthS - unreachedS)];
+    return [(1 - share) * unknownS, share * unknownS];
   }
 }

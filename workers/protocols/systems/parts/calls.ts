@@ -15,7 +15,7 @@ import {
   type PartStep,
 } from './part.ts';
 
-const withFallbacks = (call: PartCall | undefined): readonly PartCall[] =>
+export const withFallbacks = (call: PartCall | undefined): readonly PartCall[] =>
   call ? [call, ...withFallbacks(call.otherwise)] : [];
 
 const withUndo = (call: PartCall): readonly PartCall[] => [call, ...withFallbacks(call.undo)];
@@ -142,16 +142,4 @@ export function callSettings(parts: readonly Part[], part: Part): JsonObject {
   };
   const endpoints = part.endpoints.map((endpoint) => ({ ...endpoint, steps: endpoint.steps.map(written) }));
   return { calls: targets.all, endpoints };
-}
-
-/** The parts that can take a part's calls: itself, the others behind its balancer, and its fallbacks either way. */
-export function listBackups(parts: readonly Part[], part: Part): readonly Part[] {
-  const namesOf = (call: PartCall): string[] => withFallbacks(call).map(({ to }) => endOf(to).part);
-  const alternatives = parts.flatMap((caller) => {
-    const callees = endsOf(parts, caller, 'calls').map(({ name }) => name);
-    if (caller.is === 'balancer') return [callees];
-    return caller.is === 'cache' ? [[caller.name, ...callees]] : listCalls(caller).map(namesOf);
-  });
-  const names = alternatives.filter((some) => some.includes(part.name)).flat();
-  return parts.filter((other) => other === part || names.includes(other.name));
 }

@@ -70,17 +70,16 @@ export function listTimeouts(part: Part): Nanoseconds[] {
     .map(({ options }) => Number(options['timeout'] ?? part.settings['timeout'] ?? 0));
 }
 
-/** The times until a part notices that a dependency has failed: by its health checks, or when cached entries expire. */
-function timesToNotice(parts: readonly Part[], part: Part): Nanoseconds[] {
+/** The times until the entries expire that a part has cached, or looks up in a cache. */
+function timesToExpire(parts: readonly Part[], part: Part): Nanoseconds[] {
   const lookAside = listCalls(part).flatMap(({ to, otherwise }) => (otherwise ? endOf(to).part : []));
-  const caches = [part, ...parts.filter(({ name }) => lookAside.includes(name))];
-  return [timeToCheck(part), ...caches.map((cache) => valueOf(cache, 'ttl'))];
+  return [part, ...parts.filter(({ name }) => lookAside.includes(name))].map((cache) => valueOf(cache, 'ttl'));
 }
 
 /** Whether calls wait, instead of failing at once. */
 export const isSilent = (fault: SingleFault): boolean => fault === 'pause' || fault === 'slow' || cutsLinks(fault);
 
-function listTransitiveCallers(parts: readonly Part[], failed: readonly Part[]): Part[] {
+export function listTransitiveCallers(parts: readonly Part[], failed: readonly Part[]): Part[] {
   const above = new Set(failed.flatMap((part) => callersOf(parts, part)));
   for (const part of above) callersOf(parts, part).forEach((caller) => above.add(caller));
   return [...above];
@@ -113,8 +112,8 @@ export function countBacklogMax(parts: readonly Part[], failed: readonly Part[])
   return Math.max(0, ...limits);
 }
 
-/** The times of the reactions that a fault of some parts sets off, at them and at all that depend on them. */
-export function listReactions(parts: readonly Part[], failed: readonly Part[], fault: SingleFault): Nanoseconds[] {
+/** The timers that a fault of some parts sets off, at them and at all that depend on them. */
+export function listTimers(parts: readonly Part[], failed: readonly Part[], fault: SingleFault): Nanoseconds[] {
   // One decision of an autoscaler at most doubles its instances, so a tripled load takes two.
   const timesInBurst = (part: Part) => [timeToScale(part), 2 * timeToScale(part), ...timesToGiveWay(parts, part)];
   if (fault === 'burst') return [...parts.flatMap(timesInBurst), ...parts.map(timeToCheck)];
@@ -128,7 +127,13 @@ export function listReactions(parts: readonly Part[], failed: readonly Part[], f
     ...(fault === 'errors' ? failed : []).map(timeToGiveUp),
     ...[...failed, ...above].flatMap((part) => timesToGiveWay(parts, part)),
     ...listBacklogged(parts, failed).map((broker) => valueOf(broker, 'message-ttl')),
-    ...above.flatMap((part) => timesToNotice(parts, part)),
+    ...above.map(timeToCheck),
     ...(isSilent(fault) ? above.flatMap(listTimeouts) : above.map(timeToGiveUp)),
   ];
+}
+
+/** The times of the reactions to a fault: its timers, and the end of the cached entries that may hide it. */
+export function listReactions(parts: readonly Part[], failed: readonly Part[], fault: SingleFault): Nanoseconds[] {
+  const above = fault === 'burst' || fault === 'deploy' ? [] : listTransitiveCallers(parts, failed);
+  return [...listTimers(parts, failed, fault), ...above.flatMap((part) => timesToExpire(parts, part))];
 }
