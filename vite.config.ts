@@ -247,6 +247,8 @@ export default defineConfig({
               web: /workers[\\/](protocols[\\/]messaging[\\/](dns|tls|quic|udp)[\\/](?!text\.)|wire[\\/]codecs[\\/]web[\\/]tls)/,
               'definition-service':
                 /protocols[\\/]systems[\\/]service[\\/](?!(cache|settings|tracer?)\.ts|text\.|load[\\/](text|words)\.)/,
+              'short-form':
+                /workers[\\/](io[\\/]text[\\/]short-error(\.|s[\\/]text\.en)|io[\\/]scenarios[\\/](target-members\.|short[\\/](?!hints|(describe|detect|entries|events-line|maelstrom|patch|punctuation|shorten|write|yaml)\.))|protocols[\\/]systems[\\/]parts[\\/](brokers|calls|capacity|compose|ineffective|keys|kinds|part|problems|services|wiring)\.)/,
               tcp: /protocols[\\/].*(tcp[\\/]settings|connection-metrics)\.ts/,
               traffic:
                 /workers[\\/].*[\\/](requests[\\/]arrivals|message-rows|presentation[\\/]messages|streams[\\/]duplicates)\.ts/,
