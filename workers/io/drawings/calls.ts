@@ -38,9 +38,10 @@ export function settleClients(links: readonly Link[]): void {
     const isAnswer = (link: Link): boolean => links.some(({ from, to }) => from === part && to === link.from);
     const callers = links.filter((link) => link.to === part && link.directed && !isAnswer(link));
     const calls = links.some(({ from, to, directed }) => from === part || (to === part && !directed));
-    if (part.role === 'app' && callers.some(({ from }) => isProgram(from) || (!calls && isBroker(from)))) {
-      part.kind = 'service';
-    }
+    const isCalled = callers.some(({ from }) => isProgram(from) || (!calls && isBroker(from)));
+    // A program may write to its users, but a gateway that leads to "User" leads to their service.
+    const isRouted = callers.some(({ from }) => from.kind === 'balancer');
+    if ((part.role === 'app' && isCalled) || (part.role === 'clients' && isRouted)) part.kind = 'service';
   }
 }
 

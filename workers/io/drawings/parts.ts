@@ -34,6 +34,7 @@ export function addPart(name: string, kind: KindName): Part {
 
 const KINDS: { readonly [role in Role]?: KindName } = {
   tool: 'service',
+  transit: 'service',
   app: 'clients',
   proxy: 'balancer',
   store: 'database',
@@ -87,20 +88,40 @@ function listEnds(members: readonly Part[], end: 'from' | 'to', arrows: readonly
 /** The most arrows, once those of frames are spread over their members. */
 const LINKS_MAX = 2000;
 
+/** A service or a store whose inside is only described is one part. Plural names and layers hold several. */
+function isWhole({ role, name }: Part, members: readonly Part[]): boolean {
+  const isOne = (role !== 'service' || /(service|api|server|app|服务)$/.test(name)) && !/s$|layer|tier/.test(name);
+  return isOne && members.every((member) => member.role === 'service' || member.role === role);
+}
+
+/** What reaches a firewall goes on to what stands behind it. */
+function bypass(links: readonly Link[], transit: Part): readonly Link[] {
+  const distinctEnds = (own: readonly Link[], end: 'from' | 'to') => [...new Set(own.map((link) => link[end]))];
+  const starts = distinctEnds(
+    links.filter(({ to }) => to === transit),
+    'from',
+  );
+  const ends = distinctEnds(
+    links.filter(({ from }) => from === transit),
+    'to',
+  );
+  const passing = starts.flatMap((from) => ends.map((to) => ({ from, to, directed: true, label: '' })));
+  return [...links.filter(({ from, to }) => from !== transit && to !== transit), ...passing].slice(0, LINKS_MAX);
+}
+
 /** Tools, boxes without an arrow and arrows without two ends are added to `leftOut`. */
 export function readLinks({ boxes, arrows }: Drawing, leftOut: Omission[]): readonly Link[] {
-  const frames = new Set(boxes.flatMap(({ frame, lines }) => (lines.length > 0 ? (frame ?? []) : [])));
-  const all = readParts(boxes);
-  const byId = new Map(all.map((part) => [part.box!.id, part]));
-  const leaves = all.filter(({ box }) => !frames.has(box!.id));
   const linked = new Set(arrows.flatMap(({ from, to }) => [from, to]));
-  const findEnds = (id: string | undefined, end: 'from' | 'to'): readonly Part[] => {
-    const part = byId.get(id ?? '');
-    if (!part || !frames.has(part.box!.id)) return part ? [part] : [];
-    const members = leaves.filter((leaf) => leaf.frames.includes(part.box!) && leaf.box!.lines.length > 0);
-    // A service or a store whose inside is only described is one part.
-    const isWhole = part.role !== 'service' || /(service|api|server|app|服务)$/.test(part.name);
-    if (isWhole && !/s$|layer|tier/.test(part.name) && members.every(({ box }) => !linked.has(box!.id))) return [part];
+  // Neither an ornament nor the number of a step.
+  const isMeant = ({ id, lines }: Box): boolean => linked.has(id) || /\p{L}/u.test(lines.join(''));
+  const frames = new Set(boxes.filter(isMeant).map(({ frame }) => frame));
+  const all = readParts(boxes);
+  const byId = new Map<string | undefined, (typeof all)[number]>(all.map((part) => [part.box!.id, part]));
+  const leaves = all.filter(({ box }) => !frames.has(box!.id) && isMeant(box!));
+  const findEnds = (part: Part, end: 'from' | 'to'): readonly Part[] => {
+    if (!frames.has(part.box!.id)) return [part];
+    const members = leaves.filter((leaf) => leaf.frames.includes(part.box!));
+    if (isWhole(part, members) && members.every(({ box }) => !linked.has(box!.id))) return [part];
     return listEnds(
       members.filter(({ role }) => role !== 'tool'),
       end,
@@ -109,16 +130,18 @@ export function readLinks({ boxes, arrows }: Drawing, leftOut: Omission[]): read
   };
   const links: Link[] = [];
   for (const arrow of arrows) {
-    const [starts, ends] = [findEnds(arrow.from, 'from'), findEnds(arrow.to, 'to')];
-    const names = [arrow.from, arrow.to].map((id) => byId.get(id ?? '')?.name);
-    const isTooMany = links.length + starts.length * ends.length > LINKS_MAX;
-    if (isTooMany || names.includes(undefined)) leftOut.push({ name: names.map((name) => name ?? '?').join(' → ') });
-    else links.push(...starts.flatMap((from) => ends.map((to) => ({ ...arrow, from, to }))));
+    const [start, end] = [byId.get(arrow.from), byId.get(arrow.to)];
+    const isNested = start && end && (start.frames.includes(end.box!) || end.frames.includes(start.box!));
+    const [starts, ends] = start && end && !isNested ? [findEnds(start, 'from'), findEnds(end, 'to')] : [];
+    if (starts && ends && links.length + starts.length * ends.length <= LINKS_MAX) {
+      links.push(...starts.flatMap((from) => ends.map((to) => ({ ...arrow, from, to }))));
+    } else leftOut.push({ name: `${start?.name ?? '?'} → ${end?.name ?? '?'}` });
   }
-  const kept = links.filter(({ from, to }) => from !== to && from.role !== 'tool' && to.role !== 'tool');
+  const kept = all
+    .filter(({ role }) => role === 'transit')
+    .reduce(bypass, links)
+    .filter(({ from, to }) => from !== to && [from, to].every(({ role }) => role !== 'tool' && role !== 'transit'));
   const used = new Set(kept.flatMap(({ from, to }) => [from, to]));
-  leftOut.push(
-    ...leaves.flatMap((part) => (used.has(part) || part.box!.lines.length === 0 ? [] : { name: part.name })),
-  );
+  leftOut.push(...leaves.flatMap((part) => (used.has(part) ? [] : { name: part.name })));
   return kept;
 }

@@ -7,10 +7,18 @@ import { findRoleOfWord } from '../configs/roles.ts';
 import type { Label } from './labels.ts';
 
 /**
- * `tool`: serves no requests. `app`: clients, unless something calls it. `proxy`: a balancer, unless it stands before
+ * `tool`: serves no requests. `transit`: passes them on, as a firewall does. `app`: clients, unless something calls it. `proxy`: a balancer, unless it stands before
  * different programs. `store`, `queue` and `stream` leave the product open.
  */
-export type Role = Exclude<KindName, 'raft' | 'router'> | 'tool' | 'app' | 'proxy' | 'store' | 'queue' | 'stream';
+export type Role =
+  | Exclude<KindName, 'raft' | 'router'>
+  | 'tool'
+  | 'transit'
+  | 'app'
+  | 'proxy'
+  | 'store'
+  | 'queue'
+  | 'stream';
 
 /** A Chinese name has no spaces, so its words are matched at its end. */
 const WORDS: readonly (readonly [Role, RegExp])[] = [
@@ -25,24 +33,27 @@ const WORDS: readonly (readonly [Role, RegExp])[] = [
   ['queue', /^(queues?|mq|dlq|exchange|brokers?|messagebus)$|(队列|消息中间件)$/],
   ['stream', /^(topics?|streams?|(event)?bus|pubsub|sns|eventbridge)$|总线$/],
   ['balancer', /^((load)?balanc(er|ers|ing)|[aens]?lb)$|负载均衡器?$/],
-  ['proxy', /^(gateway|gw|apigw|ingress|cdn|cloudfront|cloudflare|waf|zuul|apisix|frontdoor)$|(网关|代理)$/],
+  ['proxy', /^(gateway|gw|apigw|ingress|cdn|cloudfront|cloudflare|zuul|apisix|frontdoor)$|(网关|代理)$/],
   [
     'service',
     /^((micro)?services?|svc|apis?|backend|bff|workers?|consumers?|producers?|publishers?|subscribers?|listeners?|handlers?|controllers?|processors?|schedulers?|managers?|connectors?|lambda|functions?)$|(服务|消费者|生产者)$/,
   ],
   [
     'clients',
-    /^(users?|browsers?|customers?|visitors?|actors?|person|people|mobile|ios|android|internet|postman|usuarios?|navigateur|utilisateurs?)$|(用户|浏览器|小程序|移动端)$/,
+    /^(users?|browsers?|customers?|visitors?|actors?|person|people|mobile|ios|android|postman|usuarios?|navigateur|utilisateurs?)$|(用户|浏览器|小程序|移动端)$/,
   ],
   [
     'app',
-    /^(clients?|clientes?|admins?|operators?|staff|students?|employees?|guests?|players?|developers?|devices?|sensors?|cli|spa)$|(客户端|设备|管理员)$/,
+    /^(clients?|clientes?|admins?|operators?|staff|students?|employees?|guests?|players?|developers?|devices?|sensors?|cli|spa|extension)$|(客户端|设备|管理员)$/,
   ],
 ];
 
 /** Beside the tools that run in containers. Their names have several words. */
 const TOOLS =
-  /\b(monitoring|observability|logging|tracing|metrics|cloud ?watch|cloud ?trail|datadog|sentry|splunk|elk|opentelemetry|otel|ci ?\/? ?cd|github actions|jenkins|argo ?cd|terraform|ecr|(service|container|schema) (registry|discovery)|config(uration)? server|secrets? manager|key ?vault|iam|dns|nat gateway|route ?53|nacos|legend)\b|监控|注册中心|配置中心|图例/i;
+  /\b(monitoring|observability|logging|tracing|metrics|cloud ?watch|cloud ?trail|datadog|sentry|splunk|elk|opentelemetry|otel|ci ?\/? ?cd|github actions|jenkins|argo ?cd|terraform|ecr|(service|container|schema) (registry|discovery)|config(uration)? server|secrets? manager|key ?vault|iam|nacos|legend)\b|监控|注册中心|配置中心|图例/i;
+
+const TRANSIT =
+  /\b(dns|route ?53|(nat|internet|transit|vpn) gateway|internet|igw|firewall|waf|vpc (link|endpoints?|peering))\b|防火墙/gi;
 
 /** Names that are written in two words as well as in one. */
 const COMPOUND =
@@ -56,7 +67,11 @@ function findRole(word: string): Role | undefined {
 
 /** The role of each word, the last first: that is the noun. `OrderDB` has two words, and `MongoDB` one. */
 function listRoles(text: string): readonly (Role | undefined)[] {
-  const words = text.replace(COMPOUND, '$1$2').match(/[a-z\d]+|[^\P{L}a-z]+/giu) ?? [];
+  const words =
+    text
+      .replace(COMPOUND, '$1$2')
+      .replace(/(?<=ingress|gateway)[ _-]?(controller|service)/gi, '')
+      .match(/[a-z\d]+|[^\P{L}a-z]+/giu) ?? [];
   const split = (word: string): readonly string[] =>
     findRole(word.toLowerCase()) ? [word] : word.split(/(?<=[a-z])(?=[A-Z\d])|(?<=[A-Z])(?=[A-Z][a-z]|\d)/);
   return words
@@ -71,7 +86,9 @@ const OPEN: readonly (Role | undefined)[] = ['store', 'queue', 'stream'];
 const PEOPLE: readonly (Role | undefined)[] = ['clients', 'app'];
 
 function guessByTitle(title: string): Role | undefined {
-  const roles = listRoles(title);
+  const rest = title.replace(TRANSIT, ' ');
+  const roles = listRoles(rest);
+  if (rest !== title && !roles.some(Boolean)) return 'transit';
   const [noun] = roles;
   const isPart = /(service|api|worker)s?$/i.test(title) || [...OPEN, ...PRODUCTS].includes(noun);
   if (roles.includes('tool') || (TOOLS.test(title) && !isPart)) return 'tool';

@@ -124,6 +124,10 @@ describe('arrows', () => {
     expect(parts['user']).toMatchObject({ calls: 'api' });
   });
 
+  test('a request passes through DNS and firewalls', async () => {
+    expect((await partsOf('User --> r[Route 53] --> WAF --> API'))['user']).toMatchObject({ calls: 'api' });
+  });
+
   test('a consumer may point at its queue', async () => {
     const parts = await partsOf('User --> API --> Kafka', 'Mail -->|subscribes| Kafka', 'Worker --> Kafka');
     expect(parts).toMatchObject({

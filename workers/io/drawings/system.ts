@@ -84,7 +84,8 @@ function writeArrows(part: Part, { parts, topics, routers }: System): JsonObject
   const called = [...part.needs].filter((other) => !isTopic(other));
   const read = topics.filter(({ needs }) => needs.has(part));
   const routes = called.filter(isProgram).length;
-  const isReplica = (other: Part): boolean => other !== part && stemOf(other) === stemOf(part);
+  const isReplica = (other: Part): boolean =>
+    other !== part && stemOf(other) === stemOf(part) && read.some(({ needs }) => needs.has(other));
   return {
     ...listed(
       'calls',

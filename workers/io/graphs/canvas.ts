@@ -13,13 +13,16 @@ export type Shape = Bounds &
     readonly isText: boolean;
   };
 
-/** How far a caption may be from its icon (px). */
-const CAPTION_REACH = 30;
+/** An end is the id of the shape to which it is attached, or else its place. */
+export type Connector = Omit<Arrow, 'from' | 'to'> & Record<'from' | 'to', string | DrawingPosition | undefined>;
 
-export const areaOf = ({ width, height }: Bounds): number => width * height;
+/** How far a caption or a loose end may be from its shape, and a title from the top of its frame (px). */
+const [REACH, TITLE_REACH] = [30, 60];
+
+const areaOf = ({ width, height }: Bounds): number => width * height;
 
 /** 0 for a point inside. */
-export function distanceTo({ x, y, width, height }: Bounds, point: DrawingPosition): number {
+function distanceTo({ x, y, width, height }: Bounds, point: DrawingPosition): number {
   return Math.max(0, Math.abs(point.x - x) - width / 2, Math.abs(point.y - y) - height / 2);
 }
 
@@ -28,8 +31,7 @@ const holds = (outer: Shape, inner: Shape): boolean =>
   distanceTo(outer, inner) === 0 && (inner.isText || areaOf(inner) < 0.8 * areaOf(outer));
 
 const isCaption = (text: Shape, icon: Shape): boolean =>
-  Math.abs(text.x - icon.x) < icon.width / 2 &&
-  Math.abs(text.y - icon.y) - (text.height + icon.height) / 2 < CAPTION_REACH;
+  Math.abs(text.x - icon.x) < icon.width / 2 && Math.abs(text.y - icon.y) - (text.height + icon.height) / 2 < REACH;
 
 class Canvas {
   /** The smallest shape around each. */
@@ -37,16 +39,16 @@ class Canvas {
   /** The shape of which a text or an icon is a part. */
   readonly owners = new Map<Shape, Shape>();
   readonly #inside: ReadonlyMap<Shape | undefined, readonly Shape[]>;
-  readonly #linked: ReadonlySet<string | undefined>;
+  readonly #linked: ReadonlySet<Connector['to']>;
 
-  constructor(shapes: readonly Shape[], arrows: readonly Arrow[]) {
+  constructor(shapes: readonly Shape[], connectors: readonly Connector[]) {
     const outlines = shapes.filter(({ isText }) => !isText).toSorted((a, b) => areaOf(a) - areaOf(b));
     for (const shape of shapes) {
       const frame = outlines.find((outer) => holds(outer, shape));
       this.frames.set(shape, frame);
     }
     this.#inside = grouped(shapes, (shape) => this.frames.get(shape));
-    this.#linked = new Set(arrows.flatMap(({ from, to }) => [from, to]));
+    this.#linked = new Set(connectors.flatMap(({ from, to }) => [from, to]));
     for (const shape of shapes) {
       const owner = shape.isText ? this.#findNamed(shape, outlines) : this.#findDecorated(shape);
       if (owner) this.owners.set(shape, owner);
@@ -58,6 +60,20 @@ class Canvas {
     return owner ? this.ownerOf(owner) : shape;
   }
 
+  /** The nearest shape. A frame counts only at its border, and where nothing else is near. */
+  findTouched(point: DrawingPosition): Shape | undefined {
+    const near = [...this.frames.keys()].filter((shape) => distanceTo(shape, point) <= REACH);
+    const isDeepIn = (frame: Shape): boolean =>
+      distanceTo({ ...frame, width: frame.width - 2 * REACH, height: frame.height - 2 * REACH }, point) === 0;
+    const rank = (shape: Shape): number => {
+      const owner = this.ownerOf(shape);
+      if (owner.isText) return 3 * REACH + distanceTo(shape, point);
+      if (this.#isFrame(owner)) return isDeepIn(owner) ? Infinity : 2 * REACH;
+      return distanceTo(shape, point);
+    };
+    return near.filter((shape) => rank(shape) < Infinity).sort((a, b) => rank(a) - rank(b))[0];
+  }
+
   #listInside(shape: Shape): readonly Shape[] {
     return this.#inside.get(shape) ?? [];
   }
@@ -67,7 +83,8 @@ class Canvas {
     const inside = this.#listInside(shape);
     const hasWords = (inner: Shape): boolean => inner.lines.length > 0 || this.#listInside(inner).some(hasWords);
     const ends = inside.filter(({ id }) => this.#linked.has(id));
-    return ends.length > 1 || inside.some((inner) => !inner.isText && hasWords(inner));
+    const isTitledGroup = shape.lines.length > 0 && /^(group|swimlane)/.test(shape.shape);
+    return ends.length > 1 || inside.some((inner) => !inner.isText && (isTitledGroup || hasWords(inner)));
   }
 
   #findDecorated(icon: Shape): Shape | undefined {
@@ -85,17 +102,21 @@ class Canvas {
       !this.#listInside(shape).some(({ isText }) => isText);
     const icon = outlines.find((shape) => isCaption(text, shape) && isIcon(shape) && !this.#isFrame(shape));
     if (icon || !around || around.lines.length > 0 || this.#linked.has(text.id)) return icon;
-    return this.#listInside(around).every(({ isText, y }) => !isText || y >= text.y) ? around : undefined;
+    const isAtTop = text.y - text.height / 2 - (around.y - around.height / 2) < TITLE_REACH;
+    return isAtTop && this.#listInside(around).every(({ isText, y }) => !isText || y >= text.y) ? around : undefined;
   }
 }
 
 /** @throws InputError where there are too many shapes */
-export function drawingOfCanvas(shapes: readonly Shape[], arrows: readonly Arrow[]): Drawing {
-  if (Math.max(shapes.length, arrows.length) > SHAPES_MAX) throw fileError('drawing.large', { maximum: SHAPES_MAX });
-  const canvas = new Canvas(shapes, arrows);
+export function drawingOfCanvas(shapes: readonly Shape[], connectors: readonly Connector[]): Drawing {
+  if (Math.max(shapes.length, connectors.length) > SHAPES_MAX)
+    throw fileError('drawing.large', { maximum: SHAPES_MAX });
+  const canvas = new Canvas(shapes, connectors);
   const owners = new Map(shapes.map((shape) => [shape.id, canvas.ownerOf(shape).id]));
-  const [from, to] = (['from', 'to'] as const).map((end) => arrows.map((arrow) => owners.get(arrow[end] ?? '')));
-  const linked = new Set([...from!, ...to!]);
+  const findBox = (end: Connector['to']) =>
+    owners.get((typeof end === 'object' ? canvas.findTouched(end)?.id : end) ?? '');
+  const arrows = connectors.map((each) => ({ ...each, from: findBox(each.from), to: findBox(each.to) }));
+  const linked = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   const boxes = [...grouped(shapes, (shape) => canvas.ownerOf(shape))].flatMap(([owner, pieces]): Box[] => {
     const { id, x, y, isText } = owner;
     const others = pieces.filter((piece) => piece !== owner).sort((a, b) => a.y - b.y);
@@ -104,5 +125,5 @@ export function drawingOfCanvas(shapes: readonly Shape[], arrows: readonly Arrow
     const frame = owners.get(canvas.frames.get(owner)?.id ?? '');
     return isText && !linked.has(id) ? [] : [{ id, lines, shape, frame, centre: { x, y } }];
   });
-  return { boxes, arrows: arrows.map((arrow, at) => ({ ...arrow, from: from![at], to: to![at] })) };
+  return { boxes, arrows };
 }

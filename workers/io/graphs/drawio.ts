@@ -147,15 +147,22 @@ class Page {
     return { x, y };
   }
 
+  /** The place of an end that is attached to nothing. */
+  pointAt(edge: Cell, end: 'source' | 'target'): DrawingPosition | undefined {
+    if (this.#cells.has(edge.element.attributes.get(end) ?? '')) return undefined;
+    const point = childOf(edge.element, 'mxGeometry')?.children.find(
+      ({ attributes }) => attributes.get('as') === `${end}Point`,
+    );
+    return point && this.#onPage(edge, point);
+  }
+
   /** The shape to which an end is attached, or else the smallest that it touches. */
   shapeAt(edge: Cell, end: 'source' | 'target'): Cell | undefined {
     const attached = this.#cells.get(edge.element.attributes.get(end) ?? '');
     if (attached) return this.shapes.has(attached) ? attached : undefined;
-    const point = childOf(edge.element, 'mxGeometry')?.children.find(
-      ({ attributes }) => attributes.get('as') === `${end}Point`,
-    );
+    const point = this.pointAt(edge, end);
     if (!point) return undefined;
-    const { x, y } = this.#onPage(edge, point);
+    const { x, y } = point;
     const touched = this.#targets.find(
       (box) => Math.abs(x - box.x) <= box.width / 2 + END_REACH && Math.abs(y - box.y) <= box.height / 2 + END_REACH,
     );
@@ -245,8 +252,9 @@ export function readDrawioDrawing(text: string): Drawing {
     const shape = nameShape(cell);
     return { ...bounds, id: cell.id, lines: cell.lines, shape, isText: isText(cell) };
   });
+  const endOf = (edge: Cell, end: 'source' | 'target') => page.pointAt(edge, end) ?? edge.element.attributes.get(end);
   const arrows = edges.map((edge) => ({
-    ...orient(edge, page.shapeAt(edge, 'source')?.id, page.shapeAt(edge, 'target')?.id),
+    ...orient(edge, endOf(edge, 'source'), endOf(edge, 'target')),
     label: labelOf(edge),
   }));
   const otherPages = pages.slice(1).map(({ attributes }, at) => attributes.get('name') ?? `${at + 2}`);

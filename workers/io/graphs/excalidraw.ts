@@ -5,12 +5,9 @@ import { grouped } from '../../core/util/list.ts';
 import { fileError } from '../text/file-error.ts';
 import { parseJson } from '../text/json-text.ts';
 import type { Attribute } from './attributes.ts';
-import { areaOf, distanceTo, drawingOfCanvas, type Shape } from './canvas.ts';
-import { SHAPES_MAX, splitLines, type Arrow, type Drawing } from './drawing.ts';
+import { drawingOfCanvas, type Connector, type Shape } from './canvas.ts';
+import { SHAPES_MAX, splitLines, type Drawing } from './drawing.ts';
 import { graphOf, type Graph } from './graph.ts';
-
-/** How far an end that is not bound may be from its shape (px). */
-const END_REACH = 30;
 
 const textOf = (value: Json | undefined): string => (typeof value === 'string' ? value : '');
 const numberOf = (value: Json | undefined): number => (typeof value === 'number' ? value : 0);
@@ -44,20 +41,11 @@ function shapeOf(element: JsonObject, bound: readonly string[]): Shape {
   };
 }
 
-/** The nearest outline. Inside a frame an end touches only what is near it, and not the frame. */
-function findTouched(shapes: readonly Shape[], point: DrawingPosition | undefined): string | undefined {
-  const near = point ? shapes.filter((shape) => distanceTo(shape, point) <= END_REACH) : [];
-  const isAround = (outer: Shape): boolean =>
-    near.some((inner) => !inner.isText && areaOf(inner) < areaOf(outer) && distanceTo(outer, inner) === 0);
-  const rank = (shape: Shape): number => distanceTo(shape, point!) + (shape.isText ? END_REACH : 0);
-  return near.filter((shape) => !isAround(shape)).sort((a, b) => rank(a) - rank(b))[0]?.id;
-}
-
-function arrowOf(element: JsonObject, shapes: readonly Shape[], label: readonly string[]): Arrow {
+function connectorOf(element: JsonObject, shapes: readonly Shape[], label: readonly string[]): Connector {
   const points = listPoints(element);
   const [start, end] = [points[0], points.at(-1)].map((point, at) => {
     const bound = objectIn(element[at === 0 ? 'startBinding' : 'endBinding'])['elementId'];
-    return shapes.find(({ id }) => id === bound)?.id ?? findTouched(shapes, point);
+    return shapes.find(({ id }) => id === bound)?.id ?? point;
   });
   const { startArrowhead, endArrowhead = element['type'] === 'arrow' } = element;
   const [from, to] = startArrowhead && !endArrowhead ? [end, start] : [start, end];
@@ -97,13 +85,16 @@ export function readExcalidrawDrawing(text: string): Drawing {
       ),
     ),
   ];
-  const arrows = elements.flatMap((one) => {
-    if (one['type'] !== 'arrow' && (one['type'] !== 'line' || groupOf(one) !== '')) return [];
-    const arrow = arrowOf(one, shapes, wordsOf(one));
-    // A plain line that joins no two shapes is an ornament.
-    return one['type'] === 'arrow' || (arrow.from && arrow.to && arrow.from !== arrow.to) ? arrow : [];
-  });
-  return drawingOfCanvas(shapes, arrows);
+  const lines = elements.filter((one) => one['type'] === 'arrow' || (one['type'] === 'line' && groupOf(one) === ''));
+  const drawing = drawingOfCanvas(
+    shapes,
+    lines.map((one) => connectorOf(one, shapes, wordsOf(one))),
+  );
+  // A plain line that joins no two shapes is an ornament.
+  const arrows = drawing.arrows.filter(
+    ({ from, to }, at) => lines[at]!['type'] === 'arrow' || (from && to && from !== to),
+  );
+  return { ...drawing, arrows };
 }
 
 /** The boxes that arrows join, as a network. @throws InputError */

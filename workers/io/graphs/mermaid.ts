@@ -12,6 +12,8 @@ const QUOTED = String.raw`"[^"]*"`;
 const SHAPE = [
   String.raw`[[({>]{1,3}[/\\]?\s*${QUOTED}\s*[/\\]?[\])}]{1,3}`,
   String.raw`[[>][^\]\n]*\]{1,2}`,
+  // A text of several lines must not swallow the next node where its bracket is missing.
+  String.raw`\[[^[\]]{1,500}\]`,
   String.raw`\([^)\n]*\){1,3}`,
   String.raw`\{[^}\n]*\}{1,2}`,
 ].join('|');
