@@ -14,7 +14,7 @@ import { answerWatch, dismissWatchers } from './watches.ts';
 /** A registry of services after Consul: servers above Raft and gossip, an agent on every other machine. */
 export const consul: Protocol<Config, State, Message, Timer, Request> = {
   name: 'consul',
-  behaviour: 2,
+  behaviour: 3,
   header: TCP_HEADERS,
   size: grpcLengths(consulService),
   start: (self, { servers }) => (servers.includes(self.id) ? startServer(self) : startAgent(self)),

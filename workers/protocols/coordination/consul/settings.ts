@@ -25,8 +25,8 @@ export const consulSettings = {
 
   /** The instances compete for a lock on this key; empty: they do not. */
   lock: { type: 'text', default: '', fixed: true },
-  /** A session that was not renewed for twice this time ends. */
-  sessionTtl: { ...interval, default: 10 * SECOND },
+  /** A session that was not renewed for twice this time ends. The default is `DefaultLockSessionTTL`. */
+  sessionTtl: { ...interval, default: 15 * SECOND },
   /** After a session has ended, nobody gets its locks for this long. */
   lockDelay: { type: 'duration', default: 15 * SECOND, maximum: 60 * SECOND },
 } as const satisfies Settings;
