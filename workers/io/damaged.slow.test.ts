@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { isSample } from '../dev/testing/scenarios.ts';
 import { builtinScenarios, catalog, registry } from '../protocols/registry.ts';
 import { captured } from './captures/testing/files.ts';
-import { decodeText } from './text/decode.ts';
+import { decodeText } from './text/encoding.ts';
 import { readLink } from './recordings/share.ts';
 import { damaged, EVENTS, faultOf, places } from './testing/damage.ts';
 import { openScenario, fixture } from './testing/read.ts';

@@ -5,7 +5,7 @@ import { withoutSuggestion, type Scenario } from '../core/model/scenario.ts';
 import { getOrInsert } from '../core/util/map.ts';
 import { catalog, registry } from '../protocols/registry.ts';
 import { createSimulator } from '../service/simulator.ts';
-import { decodeText } from './text/decode.ts';
+import { decodeText } from './text/encoding.ts';
 import { changedProtocols } from './recordings/changed-protocols.ts';
 import { readLink } from './recordings/share.ts';
 import { openRecording, openScenario, fixture } from './testing/read.ts';

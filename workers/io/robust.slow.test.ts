@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { Json } from '../core/util/json.ts';
 import { registry as protocols } from '../protocols/registry.ts';
 import { ringEntry, ringScenario } from '../dev/testing/ring.ts';
-import { decodeText } from './text/decode.ts';
+import { decodeText } from './text/encoding.ts';
 import { openFile } from './file.ts';
 import { scenarioOf } from './scenarios/graph-scenario.ts';
 import { parseJson } from './text/json-text.ts';

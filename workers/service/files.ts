@@ -8,7 +8,7 @@ import { simulated } from '../io/simulate/simulate.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 
 export { FileLoader } from './file-loader.ts';
-export { decodeText } from '../io/text/decode.ts';
+export { decodeText } from '../io/text/encoding.ts';
 export { unpacked } from '../io/text/gzip.ts';
 
 export async function saved(document: Json, catalog: Catalog): Promise<Uint8Array<ArrayBuffer>> {

@@ -7,7 +7,7 @@ import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { compile, PARAMETERS, type Compiled } from '../../io/code/compile.ts';
 import { directRunner, guarded } from '../../io/code/module.ts';
 import { declareOrigin } from '../../io/code/sources.ts';
-import { decodeText } from '../../io/text/decode.ts';
+import { decodeText } from '../../io/text/encoding.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import * as netsplit from '../../protocols/algorithms/own/interface.ts';
 import { mistakeOf, probesOf, type Result, type Runner, type Trace } from '../../protocols/algorithms/own/runner.ts';

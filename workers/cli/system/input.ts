@@ -3,7 +3,8 @@ import path from 'node:path';
 import { finish } from '../../core/util/finish.ts';
 import { isCodeFile } from '../../io/scenarios/short/detect.ts';
 import type { CaptureOptions, Recording } from '../../service/contract.ts';
-import { decodeText, SAVED_BYTES_MAX } from '../../io/text/decode.ts';
+import { SAVED_BYTES_MAX } from '../../io/text/decode.ts';
+import { decodeText } from '../../io/text/encoding.ts';
 import {
   asRecording,
   asScenario,

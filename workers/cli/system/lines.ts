@@ -1,5 +1,6 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import { decoderOf, encodingOf, placeAt, type TextPlace } from '../../io/text/decode.ts';
+import { placeAt, type TextPlace } from '../../io/text/decode.ts';
+import { decoderOf, encodingOf } from '../../io/text/encoding.ts';
 import { isGzip, unpacked } from '../../io/text/gzip.ts';
 import { fileError } from '../../io/text/file-error.ts';
 import { CommandError } from './terminal.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { MILLISECOND } from '../../core/model/time.ts';
-import { decodeText } from '../text/decode.ts';
+import { decodeText } from '../text/encoding.ts';
 import { fixture } from '../testing/read.ts';
 import { readTrace } from './trace.ts';
 

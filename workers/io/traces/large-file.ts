@@ -6,7 +6,7 @@ import { INLINE_PACKETS_MAX, type WithProgress } from '../captures/file.ts';
 import { scenarioOf } from '../captures/scenario.ts';
 import { BLOCK_BYTES, bytesFrom, type FileBytes } from '../file-bytes.ts';
 import { baseName } from '../formats.ts';
-import { decoderOf, encodingOf } from '../text/decode.ts';
+import { decoderOf, encodingOf } from '../text/encoding.ts';
 import { fileError } from '../text/file-error.ts';
 import { gunzipPieces, isGzip, type Piece } from '../text/gzip.ts';
 import { InputError } from '../text/input-error.ts';

@@ -1,4 +1,4 @@
-import { decodeText } from '../../../io/text/decode.ts';
+import { decodeText } from '../../../io/text/encoding.ts';
 import { parseJson } from '../../../io/text/json-text.ts';
 import { shown } from '../../../io/text/input-error.ts';
 import { applySettings, checkParameterNames, isFromFile } from '../../../io/scenarios/settings.ts';

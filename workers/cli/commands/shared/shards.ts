@@ -14,7 +14,8 @@ import { parseExpectation } from '../../../core/model/expectation.ts';
 import { isSameJson } from '../../../core/util/canonical.ts';
 import { readFile } from '../../system/input.ts';
 import { parseJson } from '../../../io/text/json-text.ts';
-import { decodeText, SAVED_BYTES_MAX } from '../../../io/text/decode.ts';
+import { SAVED_BYTES_MAX } from '../../../io/text/decode.ts';
+import { decodeText } from '../../../io/text/encoding.ts';
 import type { ScenarioOptions } from './prepare.ts';
 import type { Context } from './context.ts';
 

@@ -214,7 +214,7 @@ const plain = {
   'file.encoding-unknown': 'The file says that its encoding is {encoding}, which is not supported; save it as UTF-8.',
   'file.encoding-broken':
     'Line {line}, column {column}: these bytes are not {encoding}, so the file was written in another encoding; save it as UTF-8.',
-  'file.packed': 'The file is compressed ({format}); unpack it, or save it as text (a table as CSV).',
+  'file.binary': 'This is no text file. Unpack an archive, save a workbook as CSV, and open a picture’s source.',
   'link.none': 'This address holds no recording; a share link looks like #/SCENARIO?r=….',
   'link.alphabet': 'The recording in the link: character {position} is {found}, which no such link holds.',
   'link.damaged': 'The recording in the link is incomplete or was changed.',

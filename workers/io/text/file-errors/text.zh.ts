@@ -186,7 +186,7 @@ const plain: Plain = {
   'file.encoding-unknown': '文件声明的编码是 {encoding}，不支持这种编码；请另存为 UTF-8。',
   'file.encoding-broken':
     '第 {line} 行第 {column} 列：这些字节不符合 {encoding} 编码，文件使用的是其他编码；请另存为 UTF-8。',
-  'file.packed': '这个文件是压缩文件（{format}）；请先解压，或者另存为文本，表格请存为 CSV。',
+  'file.binary': '这不是文本文件。压缩包请先解压，表格请另存为 CSV，图片请打开它的源文件。',
   'link.none': '这个地址里没有录像；分享链接的格式是 #/场景?r=…。',
   'link.alphabet': '链接里的录像：第 {position} 个字符是 {found}，分享链接中不会出现这个字符。',
   'link.damaged': '链接里的录像不完整，或者被改动过。',

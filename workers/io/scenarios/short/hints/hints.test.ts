@@ -6,7 +6,7 @@ import { builtinScenarios, registry } from '../../../../protocols/registry.ts';
 import { asScenario } from '../../../file.ts';
 import { loaded } from '../../../testing/load.ts';
 import { fixture } from '../../../testing/read.ts';
-import { decodeText } from '../../../text/decode.ts';
+import { decodeText } from '../../../text/encoding.ts';
 import type { InputError } from '../../../text/input-error.ts';
 import { warningsOf } from '../../warnings.ts';
 import { withPlainPunctuation } from '../punctuation.ts';
