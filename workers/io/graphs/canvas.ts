@@ -109,8 +109,8 @@ class Canvas {
 
 /** @throws InputError where there are too many shapes */
 export function drawingOfCanvas(shapes: readonly Shape[], connectors: readonly Connector[]): Drawing {
-  if (Math.max(shapes.length, connectors.length) > SHAPES_MAX)
-    throw fileError('drawing.large', { maximum: SHAPES_MAX });
+  const count = Math.max(shapes.length, connectors.length);
+  if (count > SHAPES_MAX) throw fileError('drawing.large', { maximum: SHAPES_MAX });
   const canvas = new Canvas(shapes, connectors);
   const owners = new Map(shapes.map((shape) => [shape.id, canvas.ownerOf(shape).id]));
   const findBox = (end: Connector['to']) =>
