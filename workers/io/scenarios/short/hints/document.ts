@@ -27,6 +27,12 @@ const isPart = (value: Json): boolean =>
 
 const holdsParts = (value: Json): boolean => (isList(value) ? value : Object.values(objectIn(value))).some(isPart);
 
+/** Whether `failures` are written as events, each at its time. */
+function areEvents(failures: Json): boolean {
+  const items = itemsOf(failures, []).map(([item]) => objectIn(item));
+  return items.length > 0 && items.every((item) => !('every' in item) && ('at' in item || !('for' in item)));
+}
+
 /** The key of the short form that an entry at the top stands for. */
 function meaningOf({ key, value }: Entry): string | undefined {
   const isPlain = typeof value !== 'object';
@@ -36,6 +42,7 @@ function meaningOf({ key, value }: Entry): string | undefined {
   if (isLoad || key === 'networks') return undefined;
   if (key === 'nodes' && holdsParts(value)) return 'parts';
   if (key === 'run' && /^\d/.test(textOf(value))) return 'until';
+  if (key === 'failures' && areEvents(value)) return 'events';
   if (SHORT_KEYS.includes(key)) return key;
   const meant = meanings(key.replace(UNIT_OF_KEY, ''), documentWords).find(
     (word) => ['title', 'until', 'watch'].includes(word) === isPlain,
