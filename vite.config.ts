@@ -213,8 +213,10 @@ export default defineConfig({
     plugins: () => [shortFormOnDemand(), sha512OnDemand(), gzippedFiles(), licenses.collect, prefetch.collect],
     // Safari runs a worker's entry a second time when a chunk imports it, so the entry holds nothing that chunks share.
     rolldownOptions: {
-      // Settings only declare, so those that a family's `public.ts` passes on load only where they are used.
-      treeshake: { moduleSideEffects: [{ test: /protocols[\\/].*[\\/]settings\.ts$/, sideEffects: false }] },
+      // Settings and builders of scenarios only declare, so those that a family's `public.ts` passes on load only where they are used.
+      treeshake: {
+        moduleSideEffects: [{ test: /protocols[\\/].*[\\/](settings|scenarios[\\/]build)\.ts$/, sideEffects: false }],
+      },
       output: {
         chunkFileNames: 'assets/worker-[name]-[hash:7].js',
         // No bundler reads the worker's scripts again, so its marks for tree shaking are dead weight.
@@ -238,7 +240,7 @@ export default defineConfig({
                 /protocols[\\/](consensus[\\/](public|nodes|raft[\\/]log|(raft|kv)[\\/]settings)|.*(election-timing|command-text|log-headline|folds[\\/]quorum|charts[\\/]leadership))\.ts/,
               coordination: /protocols[\\/]coordination[\\/](\w+[\\/]settings|warnings)\.ts/,
               recorded:
-                /workers.*(model[\\/](recorded|retarget)|measured-times|scenarios[\\/]expanded|service[\\/](cache|settings))\.ts/,
+                /workers.*(model[\\/](recorded|retarget)|measured-times|autoscaler|scenarios[\\/]expanded|service[\\/](cache|settings|trace))\.ts/,
               applications: /protocols[\\/]applications[\\/].*[\\/]settings\.ts/,
               messaging: /protocols[\\/]messaging[\\/](calls|dns|grpc|http|patterns|tls|udp)[\\/](settings|paths)\.ts/,
               routing:
