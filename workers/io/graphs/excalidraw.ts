@@ -10,7 +10,8 @@ import { SHAPES_MAX, splitLines, type Drawing } from './drawing.ts';
 import { graphOf, type Graph } from './graph.ts';
 
 const textOf = (value: Json | undefined): string => (typeof value === 'string' ? value : '');
-const numberOf = (value: Json | undefined): number => (typeof value === 'number' ? value : 0);
+const numberOf = (value: Json | undefined): number =>
+  typeof value !== 'object' && Number.isFinite(Number(value)) ? Number(value) : 0;
 const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
 
 /** `text` has the breaks by which it fits its box, and `originalText` only those that were typed. */
