@@ -14,6 +14,8 @@ import { Label, Sheet, sizeFor, type DiagramProps, useIsLow, useWords } from './
 
 /** The heights of the title, and of the line below the network. */
 const [TITLE, FOOT] = [62, 40];
+/** A narrower disc has no room for words below it. */
+const SMALL = 44;
 
 /** The last complete wait, until the current one is longer. */
 function waited({ wait }: DeliveryDiagram, time: number): number {
@@ -93,8 +95,8 @@ function Group({ diagram, width, height, longest }: GroupProps): ReactNode {
           isSpare={isSpare}
         />
       ))}
-      {nodes.map((each) => (
-        <Member key={each.node} member={each} layout={layout} width={width} />
+      {nodes.map((each, at) => (
+        <Member key={each.node} member={each} isOdd={(nodes.length - at) % 2 === 1} layout={layout} width={width} />
       ))}
       {wait ? (
         <Wait diagram={diagram} width={layout.isAcross ? width / 2.5 : width} height={height} longest={longest} />
@@ -108,26 +110,44 @@ function Group({ diagram, width, height, longest }: GroupProps): ReactNode {
 
 type MemberProps = {
   readonly member: DeliveryNode;
+  readonly isOdd: boolean;
   readonly layout: Layout;
   readonly width: number;
 };
 
-function Member({ member: { node, role, has, says, queue }, layout, width }: MemberProps): ReactNode {
-  const [text, words] = [useText(), useWords()];
+/** Words that take up to `room` around `x`, moved inwards from the edges of their group. */
+const within = (x: number, room: number, width: number) => ({
+  x: Math.max(room / 2, Math.min(width - room / 2, x)),
+  room,
+});
+
+/** Where a node's words stand: beside it if they fit, and else below. */
+function placeWords({ member: { node, role }, isOdd, layout, width }: MemberProps, length: number) {
   const box = layout.boxOf(node);
   const [below, after] = [box.y + box.height / 2 + 18, box.x + box.width / 2 + 8];
-  const fits = textWidth(says ? words(says) : '', 20, true) < width - after;
-  const isBeside = layout.isAcross ? role === undefined && layout.isCrowded : role !== undefined && fits;
+  const isBeside = layout.isAcross
+    ? role === undefined && layout.isCrowded
+    : role !== undefined && length < width - after;
+  if (isBeside) return { x: after, y: box.y, room: width - after - 4, start: true };
   // Below a sender, the words make way for its link.
-  const isAside = !isBeside && !layout.isAcross && role !== undefined;
-  const x = isBeside ? after : box.x + (isAside ? 22 : 0);
-  const place = { x, y: isBeside ? box.y : below, room: isBeside || isAside ? width - x - 4 : 1.5 * box.width };
+  if (!layout.isAcross && role !== undefined) return { x: box.x + 22, y: below, room: width - box.x - 26, start: true };
+  // Below small discs, they take two lines in turn.
+  if (box.width < SMALL) return { ...within(box.x, 2 * box.width, width), y: below + (isOdd ? 22 : 0), start: false };
+  return { x: box.x, y: below, room: 1.5 * box.width, start: false };
+}
+
+function Member(props: MemberProps): ReactNode {
+  const [text, words] = [useText(), useWords()];
+  const { member, layout } = props;
+  const { node, role, has, says, queue } = member;
+  const box = layout.boxOf(node);
+  const { start, ...place } = placeWords(props, textWidth(says ? words(says) : '', 20, true));
   return (
     <>
       <NodeShape node={node} role={role} isRound={!role} className={classes({ 'is-lit k-blue': has })} {...box} />
       {says ? (
         <Label
-          className={classes('halo', { 'term k-blue': has || role !== undefined, start: isBeside || isAside })}
+          className={classes('halo', { 'term k-blue': has || role !== undefined, start })}
           size={20}
           text={words(says)}
           {...place}
@@ -136,10 +156,9 @@ function Member({ member: { node, role, has, says, queue }, layout, width }: Mem
       {queue?.length && !layout.isAcross ? (
         <Label
           className="term k-orange halo"
-          x={box.x}
-          y={below + 24}
+          {...within(box.x, Math.max(72, 1.5 * box.width), props.width)}
+          y={box.y - box.height / 2 - 16}
           size={20}
-          room={1.5 * box.width}
           text={text('diagrams.queued', { count: queue.length })}
         />
       ) : null}
