@@ -49,8 +49,10 @@ const UNCERTAIN = 0.1;
 const COMBINATIONS_MAX = 120;
 const AT_ONCE_MAX = 8;
 const REPEATS = 4;
-/** Only many requests show that nearly none fail. */
-const HEALTHY_REPEATS_MAX = 16;
+/** Only many requests show that nearly none fail, and only many trials how often an overload tips over. */
+const MANY_REPEATS = 16;
+/** So many are run if chance may still change the bad minutes by this many times the tolerated share. */
+const FAR_BEYOND = 3;
 
 type Wanted = { readonly combination: Combination; readonly repeats: number };
 
@@ -66,9 +68,9 @@ function listUncertain(estimate: Estimate, result: Availability, goals: readonly
     const tolerated = UNCERTAIN * Math.max(1 - availability, 1 / MINUTES_PER_MONTH);
     return estimate.listCosts(group).flatMap(({ combination, samples, share, margin }) => {
       const repeats = samples.length * REPEATS;
-      const most = combination.length === 0 && isClose ? HEALTHY_REPEATS_MAX : REPEATS;
-      const matters = (isClose ? margin : Math.min(share, margin)) > tolerated;
-      return matters && repeats <= most ? { combination, repeats } : [];
+      const chance = isClose ? margin : Math.min(share, margin);
+      const needsMany = (combination.length === 0 && isClose) || Math.min(share, margin) > FAR_BEYOND * tolerated;
+      return chance > tolerated && repeats <= (needsMany ? MANY_REPEATS : REPEATS) ? { combination, repeats } : [];
     });
   });
 }
