@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import { benchAblation } from './ablation.ts';
+import { benchAvailability } from './availability/compare.ts';
 import { benchBalance } from './balance.ts';
 import { benchBrokers } from './brokers.ts';
 import { benchCoordination } from './coordination.ts';
@@ -53,6 +54,7 @@ const parts: readonly {
   { name: 'release', title: 'Beside an earlier release', run: benchRelease },
   { name: 'growth', title: 'Each protocol at one and ten times the size', run: benchGrowth },
   { name: 'failures', title: 'Each kind of part dead, hung and cut off', run: benchFailures },
+  { name: 'availability', title: 'Bad minutes a month, beside long runs', run: benchAvailability },
   { name: 'kernel', title: 'Kernel (the bare loop is 1)', run: benchKernel },
   { name: 'raft', title: 'Raft (the bare loop is 1)', run: benchRaft },
   { name: 'balance', title: 'Load balancing', run: benchBalance },

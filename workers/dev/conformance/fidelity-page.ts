@@ -155,6 +155,27 @@ ${summaryOf(results, 'faults-orders')}
 A restart takes no time in these models. The real consumer needs 0.2 s, which makes more of its backlog late. The real RabbitMQ needs about 4 s; with slow name look-ups it needs 14 s, and the case ends before it recovers.
 Real recovery varies: after the cut billing–bus it took 4.2 s when recorded, which agrees, but has also taken 4.6 s, too far from Netsplit's 3.0 s.
 
+## Availability
+
+[\`availability\`](availability.md) is compared with Netsplit's own plain runs, not with a real system. Tests hold it against the formulas for series, parallel and two of three.
+
+A case is a generated system of one of twelve shapes, such as a failover, a cache or two zones, with 2 or 4 requests a second. Its failures last 5 to 400 s. One plain run of two hours has each of them exactly 3 to 40 times, at random moments that are chosen so that they overlap as long as expected.
+In 12 systems, two such runs differed by 5% in the median, and by at most 13%. A case agrees if the bad minutes of its clients and its consumer are within 20% of that run's. Each case is counted as it came out when it was new.
+
+| Seeds | Cases | Agree | The interval holds the run's figure |
+| --- | --- | --- | --- |
+| 1 to 24, to which the method is tuned | 24 | 23 | 18 |
+| 101 to 124, which \`npm run bench -- availability\` runs | 24 | 21 | 21 |
+| 201 to 209, after uncertain trials got more repeats | 9 | 9 | 7 |
+
+The interval covers only the chance in the trials, so it holds less often than 19 times in 20. These cases differ:
+
+- **One failure changes the next** (seeds 13 and 109, about half too low). A balancer may eject only one server, and has not yet taken back the last one. Each trial begins with a healthy system, so failures must be further apart than such memory lasts.
+- **An overload that only sometimes tips over** (seed 111, 22% too high, within its interval).
+- **Three instances down at once** (seed 121) was expected for 2 s, and did not happen in the run.
+
+In a trial, failures that overlap begin together. That is too low where they are only a few times as long as the reaction: by 15% for a failover of 60 s and failures of 400 s.
+
 ## Predictions from a trace
 
 A case is a generated system of two to four Node services with up to three instances each, behind nginx. Their endpoints do work and call each other, in sequence or
