@@ -89,8 +89,9 @@ export class Estimate {
   listCosts(group: GroupSample['group']): Cost[] {
     const harm = this.#harmOf(group);
     return this.#tried.map(({ combination, samples }) => {
-      if (combination.length === 0)
+      if (combination.length === 0) {
         return { combination, samples, share: harm.healthy.value, margin: harm.healthy.margin };
+      }
       const { value, margin } = harm.of(samples, this.combinations.lengthOf(combination));
       const rate = this.#rateOf(combination);
       return { combination, samples, share: rate * value, margin: rate * margin };
