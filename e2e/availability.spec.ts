@@ -59,6 +59,12 @@ test('how often a failure happens is edited in place, and a wrong time changes n
 
   await type(page, 'api crashes: Every', '1 week');
   await expect(figure(page)).toHaveText('99.4%');
+  await panel(page).getByRole('heading').click();
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(figure(page)).toHaveText('99.86%');
+  await expect(panel(page).getByRole('textbox', { name: 'api crashes: Every' })).toHaveValue('30d');
+  await type(page, 'api crashes: Every', '1 week');
+  await expect(figure(page)).toHaveText('99.4%');
   for (const wrong of ['often', '30min']) {
     await type(page, 'api crashes: Every', wrong);
     await expect(panel(page).getByRole('alert')).toBeVisible();

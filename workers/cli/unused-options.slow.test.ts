@@ -18,6 +18,9 @@ until: 2s`,
   api: { is: service }
 try: More load
 suggestion: { set: { api.work: 300ms } }`,
+  'failing.yaml': `parts: { users: { is: clients, rate: 1/s, calls: api }, api: service }
+failures: [{ crash: api, every: 10min, for: 10s }]
+accept: [api]`,
   'raft.yaml': 'nodes: 1\nrun: raft\nuntil: 1s',
   'graph.dot': 'digraph { a -> b [km=4, ms=2]; b -> c [km=6, ms=2]; c -> a [km=8, ms=4] }',
   'history.jsonl': '{"process":0,"type":"invoke","f":"read"}\n{"process":0,"type":"ok","f":"read","value":null}\n',
@@ -114,6 +117,7 @@ const modes: { readonly [line: string]: readonly string[] } = {
   'weak-spots design.yaml --faults crash --json': [],
   'weak-spots routing-two-ways --faults crash --shard 1/9': [],
   'weak-spots --merge shard.json': [],
+  'availability failing.yaml': [],
   'report raft.yaml --faults crash --for 1s --out output': ['--strict'],
   'hunt design.yaml --seeds 1..3 --faults crash --effort 0 --expect failed==0 --json': ['--strict'],
   'hunt --merge shard.json': [],

@@ -1,5 +1,6 @@
 /** Names each option that has no effect beside the other options of its command. */
 import type { Command, OptionValues } from 'commander';
+import { isGoal } from '../core/model/stated-failures.ts';
 import { lookUp } from '../core/util/names.ts';
 import { challenges } from '../protocols/maelstrom/challenges.ts';
 import { CommandError, type Terminal } from './system/terminal.ts';
@@ -54,6 +55,15 @@ const rules = {
   maelstrom: ofMaelstrom,
 };
 
+/** Takes the goals of availability out of `--expect`, unless the command measures that. @returns a sentence for each */
+function skipGoals(command: Command): string[] {
+  const { expect = [] }: { expect?: string[] } = command.opts();
+  const goals = ['availability', 'report'].includes(command.name()) ? [] : expect.filter(isGoal);
+  const others = expect.filter((text) => !goals.includes(text));
+  if (goals.length > 0) command.setOptionValue('expect', others.length > 0 ? others : undefined);
+  return goals.map((goal) => noEffect(`--expect '${goal}'`, 'here: "netsplit availability" judges it'));
+}
+
 /** Warns of each given option that has no effect. `--strict` refuses it, since the check is not the one asked for. */
 export function watchUnusedOptions(command: Command, terminal: Terminal): void {
   const given = new Map<string, string | undefined>();
@@ -68,6 +78,7 @@ export function watchUnusedOptions(command: Command, terminal: Terminal): void {
     });
   }
   command.hook('preAction', () => {
+    sentences.push(...skipGoals(command));
     for (const name of given.keys()) {
       const why = lookUp(rules, command.name())?.(name, command.opts());
       if (why) sentences.push(noEffect(`--${name}`, why));

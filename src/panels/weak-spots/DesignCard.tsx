@@ -144,7 +144,7 @@ function Questions({ session, open }: Props & { readonly open: ReturnType<typeof
           {text('failures.ask')}
         </button>
       ) : null}
-      {isSystem ? (
+      {isSystem && open !== 'availability' ? (
         <button type="button" className="btn" onClick={askCapacity}>
           {text('design.capacity')}
         </button>

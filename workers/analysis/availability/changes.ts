@@ -15,7 +15,15 @@ import {
   listSettings,
   nameRemedies,
 } from '../weak-spots/system/fixes.ts';
-import { listIdempotent, listRemedies, listRisks, type Design, type Remedy } from '../weak-spots/system/remedies.ts';
+import { findPart } from '../weak-spots/system/owners.ts';
+import {
+  listForOutage,
+  listIdempotent,
+  listRemedies,
+  listRisks,
+  type Design,
+  type Remedy,
+} from '../weak-spots/system/remedies.ts';
 
 /** The healthy run's bad work is like that of a part which answers with errors, or else like that of more load. */
 function findSpots(finder: FixFinder, { scenario, registry }: Runnable, failure: Failure | null): Spot[] {
@@ -46,11 +54,12 @@ export function listChanges(subject: Runnable, original: Scenario, failure: Fail
   const isAllowed = ({ set }: Remedy): boolean =>
     Object.keys(set).every((name) => !accepted.includes(name.split('.')[0]!));
 
-  function describe(design: Design, spot: Spot, remedies: readonly Remedy[]): DesignChange | [] {
+  function describe(design: Design, spot: Spot | null, remedies: readonly Remedy[]): DesignChange | [] {
     const changed = brief.change(remedies);
     if (!changed) return [];
     const risks = listRisks(design, expansionOf(changed, registry)!.parts, remedies);
-    const repeatsOf = (some: readonly Remedy[]) => brief.search(some, scenario.seed)?.try(spot, true);
+    const repeatsOf = (some: readonly Remedy[]) =>
+      spot ? brief.search(some, scenario.seed)?.try(spot, true) : undefined;
     const after = risks.some(({ key }) => key === 'note.twice') ? repeatsOf(remedies) : undefined;
     if (after?.writesRepeated && after.writesRepeated > (repeatsOf([])?.writesRepeated ?? 0)) {
       const keys = listIdempotent(design, after);
@@ -60,11 +69,21 @@ export function listChanges(subject: Runnable, original: Scenario, failure: Fail
     }
     const set = listSettings(remedies).map((setting) => setting.join('='));
     const words = { title: nameRemedies(remedies), note: describeNotes(remedies, risks) };
-    return { ...words, set, scenario: changed, ...describeEdit(original, changed) };
+    return { ...words, set, scenario: changed, diff: describeEdit(original, changed).diff };
   }
 
+  const search = finder.search([], scenario.seed);
+  if (!search) return [];
+  const designAt = describeDesign(search);
+  const { bottleneck } = search.plan.terms.baseline.outage ?? {};
+  if (bottleneck) {
+    const design = designAt({ findings: [] });
+    const parts = design.parts.filter(({ name }) => name === findPart(scenario, bottleneck));
+    const all = parts.flatMap((part) => listForOutage(design, part)).filter((remedies) => remedies.every(isAllowed));
+    return all.flatMap((remedies) => describe(design, null, remedies));
+  }
   return findSpots(finder, subject, failure).flatMap((spot) => {
-    const design = describeDesign(finder.search([], scenario.seed)!)(spot);
+    const design = designAt(spot);
     const isFact = (remedies: readonly Remedy[]): number => Number(remedies.some((each) => each.isFact));
     return listRemedies(design, spot)
       .filter((remedies) => remedies.every(isAllowed))

@@ -11,12 +11,12 @@ import type { Language } from '../weak-spots/report/sentences.ts';
 import { markup, type Markup } from './markup.ts';
 import { writeDiff } from './results.ts';
 
-function writeFix({ fixes }: AvailabilityReport, document: JsonObject, language: Language): Markup | false {
+function writeFix({ result, fixes }: AvailabilityReport, document: JsonObject, language: Language): Markup | false {
   const [text, best] = [availabilityWords(language), fixes?.[0]];
   if (!best) return fixes !== undefined && markup`<p>${text('availability.fix.none')}</p>`;
   const after = new AvailabilitySentences(best.result, document, language);
   return markup`<h2>${text(after.isMet ? 'availability.fix.enough' : 'availability.fix.best')}</h2>
-<p class="fix"><b>${best.title[language]} → ${after.share()}</b> ${best.note[language]}</p>${writeDiff(best.diff)}`;
+<p class="fix"><b>${best.title[language]} → ${after.sharesAfter(result)}</b> ${best.note[language]}</p>${writeDiff(best.diff)}`;
 }
 
 export function writeAvailability(report: AvailabilityReport, document: JsonObject, language: Language): Markup {

@@ -36,6 +36,7 @@ const commands: { readonly [name: string]: () => { readonly args: string[]; read
   compare: () => ({ args: [tiny(), tiny()], options: ['--seeds', '1..2'] }),
   hunt: () => ({ args: [tiny()], options: ['--seeds', '1', '--faults', 'none'] }),
   'weak-spots': () => ({ args: [tiny()] }),
+  availability: () => ({ args: [tiny()] }),
   report: () => ({ args: [tiny()], options: ['--out', path.join(temporaryFolder(), 'report.html')] }),
   explore: () => ({ args: ['paxos-count'], options: ['--states', '1'] }),
   replay: () => ({ args: ['recording.json'] }),
@@ -58,6 +59,7 @@ const modules = [
   'try <scenario>',
   'report <scenario>',
   'weak-spots <scenario>',
+  'availability <scenario>',
 ];
 
 const declared = program({ write() {}, fail() {} }, catalog).commands;

@@ -135,12 +135,11 @@ export type DesignChange = {
   /** `NAME=VALUE`, as `--set` takes them. */
   readonly set: readonly string[];
   readonly scenario: Scenario;
-  /** The changed file, and the lines in which it differs from the user's. */
-  readonly design: string;
+  /** The lines in which its file differs from the user's. */
   readonly diff: readonly string[];
 };
 
-export type AvailabilityFix = Omit<DesignChange, 'scenario'> & { readonly result: Availability };
+export type AvailabilityFix = DesignChange & { readonly result: Availability };
 
 /** `fixes` is there if they were sought. */
 export type AvailabilityReport = { readonly result: Availability; readonly fixes?: readonly AvailabilityFix[] };

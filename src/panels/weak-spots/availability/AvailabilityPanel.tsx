@@ -18,9 +18,8 @@ import { IconButton } from '../../../base/ui/IconButton.tsx';
 import type { Session } from '../../../run/state/types.ts';
 import { withValue } from '../../../stage/editor/system/document.ts';
 import { editingOf } from '../../../stage/editor/system/editing.ts';
-import { applyFix } from '../design-edits.ts';
 import { FailureTable } from './FailureTable.tsx';
-import { withTimes } from './rows.ts';
+import { withFix, withTimes } from './rows.ts';
 import { availabilityOf, findAvailability, type AvailabilityState } from './search.ts';
 import './availability.css';
 
@@ -31,7 +30,8 @@ function readSoFar({ report, progress }: Partial<AvailabilityState>) {
   const result = report?.result ?? progress?.result;
   const all = result?.groups[0]!.failures.map(({ index }) => index) ?? [];
   const measured = report ? all : (progress?.measured ?? []);
-  return { result, measured, isWhole: measured.length === all.length };
+  const hasOutage = result?.gaps.some(({ kind }) => kind === 'outage');
+  return { result, measured: hasOutage ? [] : measured, isWhole: measured.length === all.length };
 }
 
 /** The share of the requests that are on time, what each failure costs, and the change that reaches the goal. */
@@ -69,13 +69,15 @@ export function AvailabilityPanel({ session }: Props): ReactNode {
         />
       </header>
       <div>
-        <div aria-live="polite">
-          {problem ? <p role="alert">{text(runtimeKey(problem.key), problem.args)}</p> : null}
-          {hasFailures ? null : <p>{text('failures.how')}</p>}
-          {sentences ? <Figure sentences={sentences} /> : null}
+        <div className="summary">
+          <Goal key={findGoal(document)} session={session} document={document} />
+          <div aria-live="polite">
+            {problem ? <p role="alert">{text(runtimeKey(problem.key), problem.args)}</p> : null}
+            {hasFailures ? null : <p>{text('failures.how')}</p>}
+            {sentences ? <Figure sentences={sentences} /> : null}
+          </div>
         </div>
         {hasFailures && !report && !problem ? <Searching session={session} state={state} /> : null}
-        <Goal key={findGoal(document)} session={session} document={document} />
         {form ? (
           <FailureTable
             form={form}
@@ -175,7 +177,7 @@ type FixProps = Props & {
   readonly document: JsonObject;
 };
 
-function Fix({ session, state, report: { fixes }, document }: FixProps): ReactNode {
+function Fix({ session, state, report: { result, fixes }, document }: FixProps): ReactNode {
   const [text, language] = [useText(), useLanguage()];
   const words = availabilityWords(language);
   if (!fixes && state.task) {
@@ -200,20 +202,26 @@ function Fix({ session, state, report: { fixes }, document }: FixProps): ReactNo
     <>
       <h3>{words(after.isMet ? 'availability.fix.enough' : 'availability.fix.best')}</h3>
       <div className="fix">
-        <p>{best.title[language]}</p>
-        <strong>{after.share()}</strong>
+        {best.note[language] ? (
+          <details>
+            <summary>{best.title[language]}</summary>
+            {best.note[language]}
+          </details>
+        ) : (
+          <p>{best.title[language]}</p>
+        )}
+        <strong>{after.sharesAfter(result)}</strong>
         <button
           type="button"
           className="btn primary"
           onClick={({ currentTarget, detail }) => {
             currentTarget.closest('section')?.focus();
             // A double click makes one edit.
-            if (detail < 2) void applyFix(session, best.design);
+            if (detail < 2) editingOf(session).change((now) => withFix(now, document, best.scenario.source!.document));
           }}
         >
           {text('design.apply')}
         </button>
-        <p className="notes">{best.note[language]}</p>
       </div>
     </>
   );

@@ -92,6 +92,13 @@ function findMistake({ every, for: length }: Times) {
   return (readPeriod(length) ?? 0) >= (readPeriod(every) ?? Infinity) ? 'failures.longer' : null;
 }
 
+/** What is typed into a field. It gives way whenever the design has another value, as after Undo. */
+function useDraft(value: string) {
+  const [draft, setDraft] = useState({ over: value, text: value });
+  if (draft.over !== value) setDraft({ over: value, text: value });
+  return [draft.text, (text: string) => setDraft({ over: value, text })] as const;
+}
+
 type RowProps = {
   readonly row: FailureRow;
   readonly minutes: number | undefined;
@@ -101,27 +108,26 @@ type RowProps = {
 
 function Row({ row, minutes, most, onChange }: RowProps): ReactNode {
   const [text, name] = [useText(), nameFailure(row, useLanguage())];
-  // What is typed stays until the design has other times.
-  const [draft, setDraft] = useState<{ readonly over: string; readonly times: Times; readonly isLeft?: true }>();
-  const over = `${row.every} ${row.for}`;
-  const typed = draft?.over === over ? draft : undefined;
-  const times = typed?.times ?? { every: row.every, for: row.for };
+  const [[every, setEvery], [length, setLength]] = [useDraft(row.every), useDraft(row.for)];
+  const [isLeft, setLeft] = useState(false);
+  const times = { every: every.trim(), for: length.trim() };
   const keys = isDeploy(row.fault) ? (['every'] as const) : (['every', 'for'] as const);
   const isFilled = keys.every((key) => times[key] !== '');
   const isHalf = row.index !== null && times.every !== '' && !isFilled;
   const mistake = findMistake(times) ?? (isHalf ? 'failures.unit' : null);
   const commit = (): void => {
-    if (!typed) return;
-    setDraft({ ...typed, isLeft: true });
+    setLeft(true);
     if (mistake || keys.every((key) => times[key] === row[key])) return;
     if (times.every === '' && row.index !== null) onChange(row.id, null);
-    else if (isFilled) onChange(row.id, Object.fromEntries(keys.map((key) => [key, times[key].trim()])));
+    else if (isFilled) onChange(row.id, Object.fromEntries(keys.map((key) => [key, times[key]])));
   };
   const onKeyDown = ({ key }: KeyboardEvent): void => {
     if (key === 'Enter') commit();
-    if (key === 'Escape') setDraft(undefined);
+    if (key !== 'Escape') return;
+    setEvery(row.every);
+    setLength(row.for);
   };
-  const isWrong = typed?.isLeft === true && mistake !== null;
+  const isWrong = isLeft && mistake !== null;
   return (
     <tr>
       <Name name={name} share={(minutes ?? 0) / most}>
@@ -134,8 +140,11 @@ function Row({ row, minutes, most, onChange }: RowProps): ReactNode {
               aria-label={`${name}: ${text(`failures.${key}`)}`}
               aria-invalid={isWrong}
               placeholder="?"
-              value={times[key]}
-              onChange={({ target }) => setDraft({ over, times: { ...times, [key]: target.value } })}
+              value={key === 'every' ? every : length}
+              onChange={({ target }) => {
+                setLeft(false);
+                (key === 'every' ? setEvery : setLength)(target.value);
+              }}
               onBlur={commit}
               onKeyDown={onKeyDown}
             />

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { listRows, withTimes } from './rows.ts';
+import { expandShort, shortFormOf } from '../../../../workers/io/scenarios/short/describe.ts';
+import { registry } from '../../../../workers/protocols/registry.ts';
+import { listRows, withFix, withTimes } from './rows.ts';
 
 const parts = { users: 'clients', api: { is: 'service' }, db: 'database' };
 const instances = [
@@ -9,11 +11,7 @@ const instances = [
   { id: 'db', part: 'db', region: 'a' },
 ];
 const failures = [{ crash: 'db', every: '1y', for: '1h' }];
-const kinds = [
-  { name: 'clients', icon: '', settings: {}, arrows: { calls: ['service'] } },
-  { name: 'service', icon: '', settings: {}, arrows: { calls: ['service', 'database'] }, callOptions: {} },
-  { name: 'database', icon: '', settings: {}, arrows: {} },
-];
+const { kinds } = shortFormOf(expandShort({ parts: {} }, registry).scenario, registry);
 const design = { document: { parts, failures }, instances, kinds };
 const idOf = (target: string): string => listRows(design).find((row) => row.target === target)!.id;
 
@@ -35,4 +33,12 @@ test('a row is added, changed and taken out, and keeps its id', () => {
   expect(listRows({ ...design, document })[1]).toMatchObject({ id: idOf('api'), index: 1 });
   expect(withTimes(design, idOf('db'), { every: '2y' })['failures']).toEqual([{ ...failures[0], every: '2y' }]);
   expect(withTimes(design, idOf('db'), null)).toEqual({ parts });
+});
+
+test('a fix keeps a rate that was edited meanwhile, and gives way to an edit of the parts', () => {
+  const fixed = { ...design.document, parts: { ...parts, api: { is: 'service', count: 3 } } };
+  const edited = withTimes(design, idOf('db'), { every: '2y' });
+  expect(withFix(edited, design.document, fixed)).toEqual({ ...edited, parts: fixed.parts });
+  const rebuilt = { ...design.document, parts: { users: 'clients' } };
+  expect(withFix(rebuilt, design.document, fixed)).toBe(rebuilt);
 });

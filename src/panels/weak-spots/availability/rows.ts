@@ -1,4 +1,4 @@
-/** The rows of the table of failures: those that the design states, and empty ones for what else could fail. Pure. */
+/** The rows of the table of failures, stated or empty, and the edits of the document that the panel makes. Pure. */
 import { listStatedFailures, itemsUnder, type StatedFailure } from '../../../../workers/core/model/stated-failures.ts';
 import { isSameJson } from '../../../../workers/core/util/canonical.ts';
 import { objectIn, type JsonObject } from '../../../../workers/core/util/json.ts';
@@ -20,9 +20,9 @@ export type FailureRow = Pick<StatedFailure, 'fault' | 'target' | 'event'> &
 type Design = Pick<ShortForm, 'document' | 'instances' | 'kinds'>;
 
 function listPossible({ document, instances, kinds }: Design): JsonObject[] {
-  // No arrow leads to clients, whose failure says nothing of the design.
-  const reachable = kinds.flatMap(({ arrows }) => Object.values(arrows).flat());
-  const withSteps = kinds.flatMap(({ name, callOptions }) => (callOptions ? name : []));
+  // No call leads to clients, whose failure says nothing of the design.
+  const reachable = kinds.flatMap(({ arrows: { connects: _network, ...arrows } }) => Object.values(arrows).flat());
+  const deployed = kinds.flatMap(({ name, autoscaling }) => (autoscaling ? name : []));
   const parts = [...partsOf(document)].filter(([, { is }]) => reachable.some((kind) => kind === is));
   const names = parts.map(([name]) => name);
   const regions = [...new Set(instances.flatMap(({ part, region }) => (names.includes(part) && region) || []))];
@@ -30,7 +30,7 @@ function listPossible({ document, instances, kinds }: Design): JsonObject[] {
     ...names.map((crash) => ({ crash })),
     ...regions.map((crash) => ({ crash })),
     ...(regions.length > 1 ? regions : []).map((partition) => ({ partition })),
-    ...parts.flatMap(([name, { is }]) => (withSteps.some((kind) => kind === is) ? { 'rolling-update': name } : [])),
+    ...parts.flatMap(([name, { is }]) => (deployed.some((kind) => kind === is) ? { 'rolling-update': name } : [])),
   ];
 }
 
@@ -67,4 +67,12 @@ export function withTimes(design: Design, id: string, times: Partial<Times> | nu
   const changed = times ? [{ ...objectIn(written[row.index ?? -1] ?? row.event), ...times }] : [];
   const failures = written.toSpliced(row.index ?? written.length, 1, ...changed);
   return withValue(design.document, ['failures'], failures.length > 0 ? failures : undefined);
+}
+
+/** Makes a fix's changes in a document that may have been edited since, unless the edit has changed the same keys. */
+export function withFix(document: JsonObject, before: JsonObject, fixed: JsonObject): JsonObject {
+  const changed = Object.entries(fixed).filter(([key, value]) => !isSameJson(value, before[key]));
+  return changed.every(([key]) => isSameJson(document[key], before[key]))
+    ? { ...document, ...Object.fromEntries(changed) }
+    : document;
 }

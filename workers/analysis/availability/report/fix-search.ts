@@ -89,7 +89,7 @@ export class FixSearch {
     const lists = [...distinct.values()].map(async (each) =>
       this.#search.runner.listChanges(this.#original, scenario, each),
     );
-    return [...new Map((await Promise.all(lists)).flat().map((change) => [change.design, change])).values()];
+    return [...new Map((await Promise.all(lists)).flat().map((change) => [change.set.join(), change])).values()];
   }
 
   /** Tries changes against their row alone, the smallest first, and yields those that help. */

@@ -47,18 +47,21 @@ export function nameFailure({ fault, target, event, isOfEach, isRegion }: Named,
   const text = availabilityWords(language);
   const plain = { name: writeValue(event['on'] ?? target) };
   const name = isRegion ? text('availability.region', plain) : isOfEach ? text('availability.each', plain) : plain.name;
-  const set = Object.entries(objectIn(event['set'])).map(([key, value]) => `${key}: ${writeValue(value)}`);
+  const { [fault]: _target, from: _from, ...values } = event;
+  const set = Object.entries(fault === 'set-link' ? values : objectIn(event['set'])).map(
+    ([key, value]) => `${key}: ${writeValue(value)}`,
+  );
   return text(`availability.failure.${isRegion && fault === 'crash' ? 'lost' : fault}`, { name, set: set.join(', ') });
 }
 
 /** Several changes in a row as one. A later value of a setting replaces an earlier one. */
-export function joinChanges(changes: readonly DesignChange[]): Omit<DesignChange, 'scenario'> {
+export function joinChanges(changes: readonly DesignChange[]): DesignChange {
   const nameOf = (setting: string): string => setting.slice(0, setting.indexOf('='));
   const lastSetBy = new Map(changes.flatMap((change) => change.set.map((each) => [nameOf(each), change])));
   const kept = changes.filter((change) => [...lastSetBy.values()].includes(change));
   const join = (part: 'title' | 'note', language: Language, separator: string): string =>
     [...new Set(kept.map((change) => change[part][language]))].filter(Boolean).join(separator);
-  const { design, diff } = changes.at(-1)!;
+  const { scenario, diff } = changes.at(-1)!;
   return {
     title: {
       en: join('title', 'en', en['availability.fix.join']),
@@ -66,7 +69,7 @@ export function joinChanges(changes: readonly DesignChange[]): Omit<DesignChange
     },
     note: { en: join('note', 'en', ' '), zh: join('note', 'zh', '') },
     set: kept.flatMap((change) => change.set.filter((each) => lastSetBy.get(nameOf(each)) === change)),
-    design,
+    scenario,
     diff,
   };
 }
@@ -110,6 +113,13 @@ export class AvailabilitySentences {
     return isOpenEnded ? this.#text('availability.at-most', { share }) : share;
   }
 
+  /** The share of each group whose goal was missed before a change, by its name unless it is all clients. */
+  sharesAfter(before: Availability): string {
+    const missed = judgeGoals(before, listGoals(this.#document)).filter(({ met }) => !met);
+    const figures = new Set(missed.flatMap(({ text }) => findGoalGroup(this.#result, text) ?? []));
+    return [...figures].map((figure) => `${figure.group.name} ${this.share(figure)}`.trim()).join(', ') || this.share();
+  }
+
   interval({ low, high }: GroupAvailability = this.#result.groups[0]!): string {
     return this.#text('availability.between', {
       low: formatAvailability(low),
@@ -145,7 +155,8 @@ export class AvailabilitySentences {
   /** The failures of all clients and the healthy run, the costliest first. The latter has no `cost`. */
   get rows() {
     const { failures, healthyBadMinutesPerMonth: healthy } = this.#result.groups[0]!;
-    const rows = failures.map((cost) => {
+    const tried = this.#result.gaps.some(({ kind }) => kind === 'outage') ? [] : failures;
+    const rows = tried.map((cost) => {
       const slots = { every: writePeriod(cost.everyS), length: writePeriod(cost.forS ?? 0) };
       const when = this.#text(cost.forS === null ? 'availability.when.deploy' : 'availability.when', slots);
       return { cost, name: this.failure(cost), when, minutes: cost.badMinutesPerMonth };

@@ -39,7 +39,7 @@ export const texts = {
   'availability.untried': 'The others hold for at most {minutes} minutes a month.',
   'availability.left-out':
     'Left out: causes that are not listed, failures with a common cause, and failures during a deploy.',
-  'availability.peak': 'All trials run at the peak load.',
+  'availability.peak': 'Trials start warm, at the file’s highest load.',
   'availability.fix.enough': 'The smallest change that was enough',
   'availability.fix.best': 'The best change that was found',
   'availability.fix.none': 'None of the usual fixes helps.',

@@ -38,7 +38,7 @@ export const texts: Record<keyof typeof english, string> = {
   'availability.combinations': '互为备份的对象同时故障：试验了 {count} 种组合。',
   'availability.untried': '其余组合每月至多出现 {minutes} 分钟。',
   'availability.left-out': '未计入：没有列出的原因、同一原因引起的多个故障，以及发布期间的故障。',
-  'availability.peak': '所有试验都在峰值负载下进行。',
+  'availability.peak': '试验从预热后的状态开始，负载取文件中的最高值。',
   'availability.fix.enough': '能达到目标的最小改动',
   'availability.fix.best': '找到的最佳改动',
   'availability.fix.none': '常用的改法都没有效果。',

@@ -36,6 +36,7 @@ const EDGE_PRECISION = 0.1;
 /** Settings that stress the system as they rise, and those that relieve it. Others are searched both ways. */
 const LOAD = /(^|\.)(scale|load|rate|users|work(\.min|\.max)?|p[\d.]+|latency|jitter|loss|errors)$/;
 const CAPACITY = /(^|\.)(count(\.min|\.max)?|servers|workers|shards|brokers|partitions|size|bandwidth)$/;
+const COUNT = /(^|\.)(count(\.min|\.max)?|servers|workers|shards|brokers|partitions)$/;
 /** The load on the busiest part is proportional to these. */
 const RATE = /(^|\.)(scale|load|rate)$/;
 const WORK = /(^|\.)work$/;
@@ -81,9 +82,12 @@ function isOtherPart(setting: string, place: string | undefined): boolean {
   return setting.includes('.') && place !== undefined && !place.includes(setting.split('.')[0]!);
 }
 
-/** Whether the throughput or the figure of a missed expectation has moved its way by a tenth, or one more is met. */
+/** Whether a headline figure or that of a missed expectation has moved its way by a tenth, or one more is met. */
 function hasImproved(before: Measurement, now: Measurement): boolean {
-  const wishes = [...(now.missed ?? []), 'throughputPerS > 0'].flatMap((text) => parseExpectation(text) ?? []);
+  // A percentile stays flat until it jumps, while these move.
+  const wishes = [...(now.missed ?? []), 'throughputPerS > 0', 'delayMeanMs < 0', 'onTime > 1'].flatMap(
+    (text) => parseExpectation(text) ?? [],
+  );
   const hasMoved = ({ name, sign, bound }: Expectation): boolean => {
     const [was, is] = [before, now].map(({ metrics }) => metrics[name] ?? null);
     if (was === null || is === null) return was !== is;
@@ -210,7 +214,7 @@ class CurveSearch {
     const runAt = (each: number) => this.runs.get(each)?.find((run) => run.seed === seed);
     const earlier = Math.max(...[...this.runs.keys()].filter((each) => each <= value / 4));
     const [before, now] = [runAt(earlier), runAt(value)];
-    if (!CAPACITY.test(name) || !before || !now) return false;
+    if (!COUNT.test(name) || !before || !now) return false;
     const isShort = now.capacity?.isBehind && !isOtherPart(name, now.capacity.limit);
     if (!isShort && !hasImproved(before, now)) this.#helpsUpTo = earlier;
     return this.#helpsUpTo !== null;

@@ -392,7 +392,7 @@ export class FixFinder {
 }
 
 /** What remedies need to know of a design, for each of its spots. */
-export function describeDesign({ subject, plan }: Search): (spot: Spot) => Design {
+export function describeDesign({ subject, plan }: Search): (spot: Pick<Spot, 'findings'>) => Design {
   const { scenario, registry } = subject;
   const { parts } = expansionOf(scenario, registry)!;
   const healthy = measureHealthyRun(subject, plan);

@@ -10,7 +10,7 @@ import { runUntil, startKernel } from '../period.ts';
 export type HealthyRun = ReturnType<typeof measureHealthyRun>;
 
 export function measureHealthyRun(subject: Runnable, { terms: { baseline }, trials }: WeakSpotPlan) {
-  const atStart = trials[0]!.interventions.filter(({ at }) => at.time === 0);
+  const atStart = (trials[0] ?? subject.scenario).interventions.filter(({ at }) => at.time === 0);
   const kernel = startKernel(subject, atStart);
   const length = (baseline.fromMs + baseline.forMs) * MILLISECOND;
   const times = new Map<string, Nanoseconds[]>();

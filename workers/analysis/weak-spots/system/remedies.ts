@@ -557,6 +557,12 @@ const countsFails = (part: Part): boolean => [settingOf(part, 'maxFails')].flat(
 
 const when = (applies: boolean, parts: readonly Part[]): readonly Part[] => (applies ? parts : []);
 
+/** For a run that has an outage without any failure, at the part at which its requests wait or fail. */
+export function listForOutage(design: Design, part: Part): Remedy[][] {
+  const remedies = [...GROWTH.map((growth) => enlarged(design, part, growth)), retry(design, part)];
+  return remedies.flatMap((remedy) => (remedy ? [[remedy]] : []));
+}
+
 /** Each entry is one change to try, the smallest first. */
 export function listRemedies(design: Design, spot: Spot): Remedy[][] {
   const { cause, fault, kind, target } = spot;

@@ -46,9 +46,17 @@ test('a goal of a group that the run lacks is missed, and so is an expectation t
   expect(await Promise.all(statuses)).toEqual([0, 1, 1]);
 });
 
-test('a run skips the goal', async () => {
-  const { status, out } = await say(['run', temporaryFile('design.yaml', single), '--json']);
+test('a run skips a goal, and says so of one in --expect', async () => {
+  const file = temporaryFile('design.yaml', single);
+  const { status, out, error } = await say(['run', file, '--json', '--expect', 'availability>=99.99%']);
   expect([status, JSON.parse(out).expectations ?? []]).toEqual([0, []]);
+  expect(error).toMatchSnapshot();
+});
+
+test('a design that is overloaded without any failure gets more instances', async () => {
+  const overloaded = single.replace('work: 10ms', 'workers: 1, work: 60ms').replace('99.9%', '90%');
+  const { fixes } = JSON.parse((await ask(overloaded, '--fixes', '--json')).out);
+  expect(fixes[0]).toMatchObject({ set: [expect.stringMatching(/^api\.count=/)], expectations: [{ met: true }] });
 });
 
 test('the report begins with the availability, and fails where the goal is missed', async () => {

@@ -110,7 +110,7 @@ function describeFix(
   if (!best) return `\n${line(text('availability.fix.none'))}`;
   const after = new AvailabilitySentences(best.result, document, 'en');
   const heading = text(after.isMet ? 'availability.fix.enough' : 'availability.fix.best');
-  const words = `${best.title.en}: ${after.share()} (${after.interval()}). ${best.note.en}`.trim();
+  const words = `${best.title.en}: ${after.sharesAfter(result)}. ${best.note.en}`.trim();
   return `\n${line(`${heading}:`)}${item(words, 1)}${code(best.diff, 'diff', 1)}`;
 }
 
