@@ -1,4 +1,5 @@
 import type { Session, SessionState } from '../../run/state/types.ts';
+import { nextBranch } from '../../run/state/branches.ts';
 import { standsAtOpening } from '../../run/state/opening.ts';
 import { forgetFirstRoute } from '../../run/persistence/route.ts';
 
@@ -8,7 +9,7 @@ function wantsDetails({ selection, drawer, tool, asked, lesson }: SessionState):
 
 /** Whether the user has just chosen a request to follow. The playhead's jump to it does not count as stepping. */
 function followsUnit({ following, branches }: SessionState): boolean {
-  return Boolean(following?.unit) && following?.since === branches.length;
+  return Boolean(following?.unit) && following?.since === nextBranch(branches);
 }
 
 /**

@@ -7,7 +7,7 @@ import { hasText, useLanguage, useText } from '../../base/i18n/text.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { plainRequest } from '../../run/interventions/sentences.ts';
-import { findBranch } from '../../run/state/branches.ts';
+import { findBranch, nextBranch } from '../../run/state/branches.ts';
 import { longNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { keyStepText } from '../key-steps/key-step-text.ts';
@@ -41,7 +41,7 @@ export function FollowHeading({ session, followed: { sentBy } }: Props): ReactNo
   });
   const verbKey = `follow.question.named.${plainRequest(request)}`;
   const stop = (): void =>
-    session.store.setState(({ branches }) => ({ following: { unit: null, since: branches.length } }));
+    session.store.setState(({ branches }) => ({ following: { unit: null, since: nextBranch(branches) } }));
   return (
     <div className="followheading">
       <h2>{request ? text(hasText(verbKey) ? verbKey : 'follow.question.named', { request }) : question}</h2>

@@ -191,7 +191,7 @@ export class LessonController {
   edit(): Promise<void> {
     return this.#whenLoaded(async (loaded) => {
       const { lesson, home } = loaded;
-      const { scenario } = this.#session.store.getState().branches[home]!.facts!;
+      const { scenario } = findBranch(this.#session.store.getState().branches, home)!.facts!;
       await this.#switchTo(loaded, { interventions: lesson.interventions ?? scenario.interventions });
       const progress = { ...noProgress, step: this.#progress.step, mode: 'edit' } as const;
       this.#session.store.setState({ lesson: { content: lesson, progress } });

@@ -100,11 +100,13 @@ describe('a drag', () => {
     expect([valueOf(session, 'rate'), session.store.getState().branches.length]).toEqual([40, 2]);
   });
 
-  test('frees the tapes of the values that it has passed, and leaves them out of the link', async () => {
+  test('forgets the values that it has passed, with their tapes, and leaves them out of the link', async () => {
     const session = await openScenario('balance-round-robin');
     const close = vi.spyOn(Tape.prototype, 'close');
     await drag(session, 'rate', 80, 60, 50);
     expect(close).toHaveBeenCalledTimes(2);
+    const { branches, previewBranches, replaced = {} } = session.store.getState();
+    expect([branches.map((each) => each.branch), previewBranches, Object.keys(replaced)]).toEqual([[0, 3], [], ['3']]);
     const { run, branch } = placeOf(session);
     const link = await session.simulator.share(run, branch, 0, await extrasOf(session, undefined, ''));
     const shared = await open({ kind: 'link', link: link!, scenario: 'balance-round-robin' });

@@ -1,6 +1,7 @@
 /** Sending a protocol's main request, and choosing a unit to follow. */
 import type { FollowQuery, OfferedRequest } from '../../../workers/service/contract.ts';
 import { translate } from '../../base/i18n/text.ts';
+import { nextBranch } from '../state/branches.ts';
 import { sessionNames } from '../state/session-names.ts';
 import type { NodeAt, Session } from '../state/types.ts';
 
@@ -38,7 +39,7 @@ export async function startFollowing({ store, simulator, player }: Session, quer
   if (followed === null) store.setState({ problem: { key: 'follow.none', args: {} } });
   if (!followed) return;
   store.setState({
-    following: { unit: followed.unit, since: branches.length, chosenBy: query },
+    following: { unit: followed.unit, since: nextBranch(branches), chosenBy: query },
     drawer: 'closed',
     asksOnly: true,
     showsWeakSpots: false,

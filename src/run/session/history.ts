@@ -146,6 +146,17 @@ export class RunHistory {
     });
   }
 
+  /** Forgets a preview, unless it is shown or another branch has been made from it. */
+  forget(preview: BranchId): void {
+    const { branches, branch, previewBranches = [], replaced: { [preview]: _start, ...replaced } = {} } = this.state;
+    if (branch === preview || branches.some(({ parent }) => parent === preview)) return;
+    this.session.store.setState({
+      branches: branches.filter((each) => each.branch !== preview),
+      previewBranches: previewBranches.filter((each) => each !== preview),
+      replaced,
+    });
+  }
+
   private get state(): SessionState {
     return this.session.store.getState();
   }

@@ -130,6 +130,8 @@ async function branchWith({ run, info }: RunAt, set: JsonObject): Promise<RunAt 
   return { run, info: made };
 }
 
+/** Drops the branches of values that are no longer shown, in the page and in the worker. */
 async function release(branches: ActionBranches): Promise<void> {
+  for (const { run, branch } of branches) run.history.forget(branch);
   await Promise.all(branches.map(({ run, branch }) => run.simulator.release({ ...placeOf(run), branch })));
 }

@@ -51,6 +51,9 @@ export function findBranch(branches: readonly BranchInfo[], branch: BranchId): B
   return branches.find((candidate) => candidate.branch === branch);
 }
 
+/** No later branch has a lower id. The list has gaps where a drag has passed values. */
+export const nextBranch = (branches: readonly BranchInfo[]): BranchId => (branches.at(-1)?.branch ?? 0) + 1;
+
 const NONE: BranchInfo['interventions'] = [];
 
 /** The interventions of the current branch. */
