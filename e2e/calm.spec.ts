@@ -1,6 +1,6 @@
 // An opening screen has few controls and no small print. "Details" brings the rest.
 import type { Page } from 'playwright/test';
-import { button, caption, keySteps, openScenario, settle, showDetails } from './support/person.ts';
+import { button, caption, keySteps, openFile, openScenario, settle, showDetails } from './support/person.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use({ ...withoutMotion, viewport: { width: 1280, height: 720 } });
@@ -29,6 +29,18 @@ for (const scenario of ['routing-abilene', 'paxos-round', 'broker-work-queue', '
     expect(await listSmallPrint(page)).toEqual([]);
   });
 }
+
+test('a system opens without small print, its seed under "Details", and its links by their latency', async ({
+  page,
+}) => {
+  await openFile(page, 'examples/two-zones.yaml');
+  const field = (name: RegExp) => page.getByRole('textbox', { name });
+  await expect(field(/^Latency, Links between/)).toBeVisible();
+  await expect(field(/^(Seed|Loss|Jitter|Bandwidth)/)).toHaveCount(0);
+  expect(await listSmallPrint(page)).toEqual([]);
+  await showDetails(page);
+  await expect(field(/^Seed/)).toBeVisible();
+});
 
 test('the seed, the layers, the step count, the checks and "Fork here" come and go with "Details"', async ({
   page,

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Declarations, KindOfPart, ShortForm } from '../../../../workers/service/contract.ts';
 import { linkSettings } from '../../../../workers/core/model/parameter.ts';
@@ -10,6 +10,7 @@ import { useLanguage, useText } from '../../../base/i18n/text.ts';
 import { IconButton } from '../../../base/ui/IconButton.tsx';
 import { Section } from '../../../base/ui/Section.tsx';
 import { TypedField, type ParseResult } from '../../../base/ui/TypedField.tsx';
+import { showsDetails } from '../../../run/state/details.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { useFrame } from '../../../run/state/useFrame.ts';
 import { ArrowFields } from './ArrowFields.tsx';
@@ -286,25 +287,44 @@ function Instances({ editing, form, names }: SelectionProps): ReactNode {
 const { latency, jitter, loss, bandwidth } = linkSettings;
 const linkFields: Declarations = { latency, jitter, loss, bandwidth };
 
-function SystemSections({ editing, form: { document } }: Props): ReactNode {
+type LinkProps = {
+  readonly editing: Editing;
+  readonly title: string;
+  readonly path: readonly string[];
+  readonly values: JsonObject;
+};
+
+function LinkSection({ editing, title, path, values }: LinkProps): ReactNode {
   const text = useText();
-  const language = useLanguage();
-  const scenario = useStore(editing.session.store, (state) => state.info.scenario);
-  const general: Declarations = {
-    title: { type: 'text', default: '' },
-    until: { type: 'duration', default: scenario.horizon, minimum: 1 },
-    seed: { type: 'integer', default: scenario.seed, minimum: 0 },
-  };
-  const links = objectIn(document['links']);
-  const ofLinks = (title: string, path: readonly string[], values: JsonObject): ReactNode => (
+  // All but the latency are folded unless one has a value. Decided once, since a field that moves loses the focus.
+  const keys = Object.keys(linkFields);
+  const [shown] = useState(keys.slice(1).some((key) => key in values) ? keys.length : 1);
+  return (
     <Section title={title} aside={text('system.links.one-way')}>
       <SettingFields
         settings={linkFields}
         values={values}
         whose={title}
+        shown={shown}
         change={(key, value) => editing.change((before) => withLinkValue(before, [...path, key], value))}
       />
     </Section>
+  );
+}
+
+function SystemSections({ editing, form: { document } }: Props): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  const scenario = useStore(editing.session.store, (state) => state.info.scenario);
+  const hasSeed = useStore(editing.session.store, showsDetails);
+  const general: Declarations = {
+    title: { type: 'text', default: '' },
+    until: { type: 'duration', default: scenario.horizon, minimum: 1 },
+    ...(hasSeed && { seed: { type: 'integer', default: scenario.seed, minimum: 0 } }),
+  };
+  const links = objectIn(document['links']);
+  const ofLinks = (title: string, path: readonly string[], values: JsonObject): ReactNode => (
+    <LinkSection editing={editing} title={title} path={path} values={values} />
   );
   const hasRegions = regionsOf(document).length > 0 || 'within' in links;
   return (
@@ -324,7 +344,7 @@ function SystemSections({ editing, form: { document } }: Props): ReactNode {
       ) : (
         ofLinks(text('system.links'), [], links)
       )}
-      <p className="sec muted">{text('system.how')}</p>
+      <p className="sec muted howto">{text('system.how')}</p>
     </>
   );
 }
