@@ -31,6 +31,27 @@ test('the picture follows a held slider at the same moment, and one Undo takes t
   await expect(undoButton(page)).toBeDisabled();
 });
 
+test('the picture keeps its size when the sliders come', async ({ page, context }) => {
+  let letThrough = (): void => {};
+  const isDrawn = new Promise<void>((resolve) => (letThrough = resolve));
+  await context.route(/\/deferred-ui-/, (route) => isDrawn.then(() => route.continue()));
+  await page.goto('#/raft-election?paused');
+  await expect(page.locator('.sheetview [data-node]').last()).toBeVisible(WORK);
+  const before = await page.locator('.stage').boundingBox();
+  letThrough();
+  await expect(page.locator('.sliders input').first()).toBeVisible(WORK);
+  expect(await page.locator('.stage').boundingBox()).toEqual(before);
+});
+
+test('an earlier drag is listed in its slider’s words', async ({ page }) => {
+  await openScenario(page, 'algorithm-go-back-n');
+  for (const name of ['Loss', 'Window']) {
+    await slider(page, name).press('End');
+    await settle(page);
+  }
+  await expect(page.locator('.actionlist')).toContainText(/^1\. Loss .+→\s40%$/, WORK);
+});
+
 test('a pinned setting is a slider that keys move, and both are there after a reload', async ({ page }) => {
   await openScenario(page, 'system-connection-pool');
   await button(page, 'Parts').click();

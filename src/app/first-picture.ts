@@ -3,6 +3,7 @@ import type { Family } from '../../workers/core/model/presentation/family.ts';
 import type { Scenario } from '../../workers/core/model/scenario.ts';
 import { kindsIn, loadAppearances } from '../base/protocols/appearance.ts';
 import { FIRST_SCENARIO } from '../run/persistence/route.ts';
+import { slidersOf } from '../run/settings/sliders.ts';
 import { planLanes } from '../stage/lanes/plan.ts';
 import { hasTickets } from '../stage/lanes/rows.ts';
 
@@ -52,7 +53,7 @@ function modulesOf(scenario: Scenario, family: string): Modules {
 
 await loadAppearances();
 
-/** The default scenario, and the modules to prefetch by scenario id. */
+/** The default scenario, the modules to prefetch by scenario id, and in that order the numbers of sliders. */
 export default {
   withoutAddress: FIRST_SCENARIO,
   modules: new Map(
@@ -60,4 +61,5 @@ export default {
       scenarios.map((scenario) => [scenario.id, modulesOf(scenario, OWN_MODULES.get(scenario.id) ?? path)]),
     ),
   ),
+  sliders: Object.values(families).flatMap(({ scenarios }) => scenarios.map((each) => slidersOf(each).length)),
 };

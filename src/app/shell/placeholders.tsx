@@ -28,7 +28,7 @@ export const placeholders: typeof DeferredUi = {
   mountInput: () => {},
   showDetailsOnDemand: () => () => {},
   writePlayheadAttributes: () => () => {},
-  Sliders: nothing,
+  Sliders,
   StageChips: nothing,
   StageKey: nothing,
   BrokenRoutes: nothing,
@@ -49,6 +49,14 @@ function FirstWords({ session }: Props): ReactNode {
       <div className="say folded">{recorded ? null : <p className="watch">{words.watch}</p>}</div>
     </div>
   );
+}
+
+/** The families' lists of sliders load later, so `prefetch.js` has noted the number for a built-in scenario. */
+function Sliders({ session }: Props): ReactNode {
+  const own = session.store.getState().info.scenario.sliders;
+  const length = own?.length ?? Number(document.documentElement.dataset['sliders'] ?? 0);
+  const fields = Array.from({ length }, (_, at) => <div key={at} className="slider" />);
+  return length > 0 ? <div className="sliders">{fields}</div> : null;
 }
 
 function Question({ session }: Props): ReactNode {

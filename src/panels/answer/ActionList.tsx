@@ -7,7 +7,7 @@ import { CompareContext } from '../../run/session/compare-context.ts';
 import type { Pair } from '../../run/session/pair.ts';
 import { branchWithAncestors, continuesAction, findBranch } from '../../run/state/branches.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
-import { describeChange } from './Change.tsx';
+import { ChangeLabel } from './Change.tsx';
 
 /** The actions that lead to `last`, oldest first, each as its final branch. Initial edits of the design are omitted. */
 function listActions(branches: readonly BranchInfo[], last: BranchId): BranchInfo[] {
@@ -91,7 +91,7 @@ export function ActionList({ session, hidesEarlier, sentAt, children }: Props): 
               show(action);
             }}
           >
-            {actions.indexOf(action) + 1}. {describeChange(action.session, action.info.branch)}
+            {actions.indexOf(action) + 1}. <ChangeLabel session={action.session} branch={action.info.branch} />
           </button>
         ))}
       </fieldset>
@@ -106,7 +106,9 @@ export function ActionList({ session, hidesEarlier, sentAt, children }: Props): 
       {hidesEarlier || at < 0 ? null : list(text('answer.earlier'), actions.slice(0, at))}
       {sent && at < last ? (
         <div className="change">
-          <span className="chip">{describeChange(sent.session, sent.info.branch)}</span>
+          <span className="chip">
+            <ChangeLabel session={sent.session} branch={sent.info.branch} />
+          </span>
         </div>
       ) : (
         children

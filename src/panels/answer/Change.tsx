@@ -51,12 +51,7 @@ const describeEdit = (before: Scenario, after: Scenario, isDrag: boolean): strin
  * A description of the change that has made a branch.
  * @param before the scenario from which the settings dialog opened this run
  */
-export function describeChange(
-  session: Session,
-  branch: BranchId,
-  answer?: Props['answer'],
-  before?: Scenario,
-): string {
+function describeChange(session: Session, branch: BranchId, answer?: Props['answer'], before?: Scenario): string {
   const buttonLabel = findButtonLabel(session, branch);
   if (buttonLabel) return buttonLabel;
   const { branches, info } = session.store.getState();
@@ -77,7 +72,13 @@ export function describeChange(
 /** The description of the change that has made the current branch. */
 export function useChangeLabel(session: Session, answer?: Props['answer'], before?: Scenario): string {
   const branch = useStore(session.store, (state) => state.branch);
-  return useUndeclaredDrag(session, answer?.without) ?? describeChange(session, branch, answer, before);
+  return useUndeclaredDrag(session, branch, answer?.without) ?? describeChange(session, branch, answer, before);
+}
+
+/** The description of the change that has made any branch. */
+export function ChangeLabel({ session, branch }: { readonly session: Session; readonly branch: BranchId }): ReactNode {
+  useText();
+  return useUndeclaredDrag(session, branch) ?? describeChange(session, branch);
 }
 
 /** Names the faults that the last edit could not keep, and the new instances that the others spare. */

@@ -33,9 +33,9 @@ export function describeDrag(
  * empty until it has answered, and null for any other change.
  * @param without the branch that has the old value; default: the one in which the drag began
  */
-export function useUndeclaredDrag(session: Session, without?: BranchId | null): string | null {
+export function useUndeclaredDrag(session: Session, dragged: BranchId, without?: BranchId | null): string | null {
   const { run, scenario } = useStore(session.store, ({ info }) => info);
-  const { edit, parent } = useStore(session.store, ({ branches, branch }) => findBranch(branches, branch)) ?? {};
+  const { edit, parent } = useStore(session.store, ({ branches }) => findBranch(branches, dragged)) ?? {};
   const set = isBySlider(edit) && edit?.kind === 'draw' && edit.do.kind === 'settings' ? edit.do.set : {};
   const name = Object.keys(set).find((key) => !scenario.parameters.some((each) => each.name === key));
   const branch = without ?? parent ?? 0;

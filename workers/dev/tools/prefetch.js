@@ -1,5 +1,6 @@
 // The page asks for its worker, the worker for a scenario, the scenario for its protocols: each step costs a round trip.
 // `prefetch.js` knows the files of each built-in scenario, and has the browser's cache filled with all of them at once.
+// It also notes how many sliders the scenario has, so that their row has its room before their script comes.
 import path from 'node:path';
 import { runnerImport } from 'vite';
 import { root } from './sources.js';
@@ -7,7 +8,7 @@ import { root } from './sources.js';
 /**
  * @typedef {{ fileName: string, moduleIds: string[], imports: string[] }} Chunk
  * @typedef {{ page: readonly string[], worker: readonly string[] }} Modules
- * @typedef {{ withoutAddress: string, modules: ReadonlyMap<string, Modules> }} FirstPicture
+ * @typedef {{ withoutAddress: string, modules: ReadonlyMap<string, Modules>, sliders: readonly number[] }} FirstPicture
  */
 
 /**
@@ -88,6 +89,7 @@ function scriptFor(first, ofPage, ofWorker) {
   return `{
 const { names, gaps } = ${JSON.stringify({ names: files.map((file) => path.basename(file, '.js')), gaps })};
 const id = location.hash.length < 2 ? ${JSON.stringify(first.withoutAddress)} : location.hash.slice(2).split('?')[0];
+document.documentElement.dataset.sliders = "${first.sliders.join('')}"[Object.keys(gaps).indexOf(id)] ?? 0;
 if (Object.hasOwn(gaps, id) && !navigator.serviceWorker?.controller) {
   let at = 0;
   for (const gap of gaps[id]) fetch('assets/' + names[(at += gap)] + '.js').then((response) => response.blob()).catch(() => {});
