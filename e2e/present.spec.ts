@@ -109,6 +109,38 @@ test('a slider keeps the clicker working, and what it changes is measured', asyn
   await page.keyboard.press('ArrowRight');
   await expect(button(page, 'Go to step 1')).not.toHaveAttribute('aria-current', WORK);
   await expect(slider).toHaveValue(moved);
+  await expect(page.locator('.slider :focus-visible')).toHaveCount(0);
+});
+
+test('Next asks about two runs, although their key steps are not found yet', async ({ page }) => {
+  await page.addInitScript(() => {
+    window.Worker = class extends Worker {
+      override postMessage(message: { path?: string[] }, transfer?: object): void {
+        if (message.path?.[0] !== 'keySteps') super.postMessage(message, transfer);
+      }
+    };
+  });
+  await page.goto('?present#/routing-lost-hello');
+  await expect(sentence(page)).toContainText('Routers send', WORK);
+  await page.keyboard.press('PageDown');
+  await expect(sentence(page)).toContainText('?');
+});
+
+test('a slider that takes the question’s action is answered with that question', async ({ page }) => {
+  await visit(page, '?present#/system-connection-pool');
+  const slider = page.getByRole('slider', { name: 'db connections' });
+  await slider.fill(String(Number(await slider.inputValue()) + 4));
+  await expect(sentence(page)).toContainText(/^db connections 4\s→\s8\..*\?.*Yes\./, WORK);
+});
+
+test('the longest part of a delay is in view, below its title', async ({ page }) => {
+  await visit(page, '?present#/system-connection-pool');
+  await click(page, 'PageDown');
+  const rows = page.locator('.delaywaterfall tr');
+  await expect(rows.first()).toBeAttached(WORK);
+  const widths = await rows.locator('td > div').evaluateAll((bars) => bars.map((bar) => bar.clientWidth));
+  await expect(rows.nth(widths.indexOf(Math.max(...widths)))).toBeInViewport({ ratio: 0.9 });
+  await expect(page.locator('.delaywaterfall caption')).toBeInViewport({ ratio: 0.9 });
 });
 
 test('a slider is answered in its own words, with each run’s figure before and after', async ({ page }) => {

@@ -26,6 +26,12 @@ test('a failed check is never left out, nor that a result is the same without th
   expect(told([same], false)).toEqual([['unchanged', 'unchanged']]);
 });
 
+test('a run beside another that fails a check either way is told by that alone', () => {
+  const { sentences, figures } = answer(['unchanged', 'unchanged', 'unchanged'], {});
+  const fails = { sentences: sentences.with(0, { ...sentences[0]!, args: { violation: 'stale' } }), figures };
+  expect(told([fails, answer([], { late: [0, 4] })], true)).toEqual([['unchanged'], ['late']]);
+});
+
 test('two runs are told by the same figure', () => {
   const [a, b] = [answer([], { failed: [0, 8], late: [1, 9] }), answer([], { late: [0, 4] })];
   expect(told([a, b], true)).toEqual([['late'], ['late']]);

@@ -29,6 +29,8 @@ const isUrgent = ({ about }: Statement): boolean => about === 'check' || about =
 
 const isUnchanged = ({ about }: Statement): boolean => about === 'unchanged';
 
+const failsEitherWay = (statement: Statement): boolean => isUnchanged(statement) && 'violation' in statement.args;
+
 /** The protocol's result. After a slider, it has to name its value before. */
 const findResult = ({ sentences }: Gist, isOfSlider: boolean): Statement | undefined =>
   sentences.find(({ about, args }) => about === 'result' && (!isOfSlider || 'before' in args));
@@ -44,6 +46,7 @@ export function chooseGists(answers: readonly Gist[], isOfSlider: boolean): Gist
     const figures = ranked[at]!.toSorted((a, b) => Number(b.name === common?.name) - Number(a.name === common?.name));
     if (lead) return { sentences: [lead], figures: figures.slice(0, room - 1) };
     if (figures.length > 0) return { sentences: [], figures: figures.slice(0, room) };
-    return { sentences: answer.sentences.filter((each, place) => place === 0 || isUnchanged(each)), figures: [] };
+    const rest = answer.sentences.filter((each, place) => place === 0 || isUnchanged(each));
+    return { sentences: room === 1 && rest.some(failsEitherWay) ? rest.filter(failsEitherWay) : rest, figures: [] };
   });
 }

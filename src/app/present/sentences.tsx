@@ -114,7 +114,10 @@ function Cause({ session, outcome }: Props & { readonly outcome: Outcome }): Rea
   const { branch, info } = changed.store.getState();
   const value = valueOf(answer);
   const own = useChangeLabel(changed, value);
-  if (value?.written) return <small>{keepUnits(wasSlid(changed) ? own : info.scenario.text[language].try)}</small>;
+  if (value?.written) {
+    const drag = wasSlid(changed) && own ? text('present.change', { change: own }) : '';
+    return <small>{keepUnits(drag + info.scenario.text[language].try)}</small>;
+  }
   const change = outcome.isOfPair ? text('answer.against', { a: 'A', b: 'B' }) : branch !== 0 && own;
   return change ? <b>{keepUnits(text('present.change', { change }))}</b> : null;
 }

@@ -61,6 +61,8 @@ export function usePresentKeys(session: Session, moves: Moves): void {
       if (!execute) return;
       press.preventDefault();
       press.stopPropagation();
+      // Any key would bring out the focus ring of a slider that the pointer has left.
+      if (!hasTabbed && press.target instanceof HTMLInputElement && press.target.type === 'range') press.target.blur();
       execute();
     };
     addEventListener('keydown', listen, options);

@@ -105,7 +105,8 @@ export function useRunSteps(session: Session, outcome: Outcome): RunSteps {
   const end = endOf(origin, suggestion, outcome);
   // The key steps of two runs that are compared would give the answer away.
   const asksAtOnce = suggestion !== undefined && !changesRun(suggestion);
-  const steps = end === 'question' && asksAtOnce ? [] : (keySteps?.steps ?? []);
+  const known = end === 'question' && asksAtOnce ? [] : keySteps?.steps;
+  const steps = known ?? [];
   const last = steps.length + (end ? 1 : 0);
   const current = move?.isAtEnd ? last : Math.min(position.step, steps.length && last);
 
@@ -114,7 +115,7 @@ export function useRunSteps(session: Session, outcome: Outcome): RunSteps {
     goToKeyStep(asksAtOnce ? -1 : Infinity);
   };
   const goTo = (step: number): void => {
-    const isAtEnd = Boolean(keySteps) && step > steps.length && (end === 'question' || steps.length === 0);
+    const isAtEnd = Boolean(known) && step > steps.length && (end === 'question' || steps.length === 0);
     if (isAtEnd && end === 'question') return ask();
     setMove({ runs: keyOf(runs), isAtEnd });
     return isAtEnd ? outcome.show() : goToKeyStep(step - 1);
@@ -126,7 +127,7 @@ export function useRunSteps(session: Session, outcome: Outcome): RunSteps {
   };
   const chooseNext = (): Moves['next'] => {
     if (isTaking) return () => {};
-    if (current < last || !keySteps) return () => goTo(current + 1);
+    if (current < last || !known) return () => goTo(current + 1);
     if (end === 'question') return () => void take();
     return last === 0 ? () => advance(session) : null;
   };

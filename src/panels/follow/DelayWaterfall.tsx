@@ -1,4 +1,4 @@
-import { use, type ReactNode } from 'react';
+import { use, useEffect, useRef, type ReactNode } from 'react';
 import { formatFigure } from '../../../workers/core/model/presentation/answer.ts';
 import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import type { DelaySpan } from '../../../workers/service/contract.ts';
@@ -33,19 +33,39 @@ function listRows(spans: readonly DelaySpan[], joinsLinks = false): Row[] {
   return joinsLinks || rows.length <= ROWS_MAX ? rows : listRows(spans, true);
 }
 
+/** Where the rows scroll on the stage, scrolls to the one that explains most of the delay. */
+function useRowInView(at: number) {
+  const table = useRef<HTMLTableElement>(null);
+  useEffect(() => {
+    const { rows, parentElement: box } = table.current ?? {};
+    const [first, row] = [rows?.[0], rows?.[at]];
+    if (!first || !row || !box?.closest('.stageview')) return undefined;
+    const observer = new ResizeObserver(() => {
+      const isBelow = row.offsetTop + 1.5 * row.offsetHeight > box.clientHeight;
+      box.scrollTop = isBelow ? row.offsetTop - first.offsetTop - first.offsetHeight : 0;
+    });
+    observer.observe(box);
+    return () => observer.disconnect();
+  }, [at]);
+  return table;
+}
+
 type Props = { readonly spans: readonly DelaySpan[]; readonly title?: ReactNode };
 
 export function DelayWaterfall({ spans, title }: Props): ReactNode {
   const text = useText();
+  const rows = listRows(spans);
+  const lengths = rows.map((row) => sumOf(row.spans));
+  const table = useRowInView(lengths.indexOf(Math.max(...lengths)));
   if (spans.length === 0) return null;
   const percent = (time: number): string => `${(100 * time) / sumOf(spans)}%`;
   return (
-    <table className="delaywaterfall">
+    <table ref={table} className="delaywaterfall">
       <caption>
         {title} {text('follow.time', { delay: formatSum(spans) })}
       </caption>
       <tbody>
-        {listRows(spans).map((row) => (
+        {rows.map((row) => (
           <tr key={row.start}>
             <th scope="row">
               <RowName {...row} />
