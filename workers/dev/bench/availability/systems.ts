@@ -24,7 +24,7 @@ class Drawing {
   #times(): Pick<Source, 'times' | 'forS'> {
     const short = { times: this.anyOf(20, 30, 40), forS: this.anyOf(5, 12, 25) };
     const long = { times: this.anyOf(3, 4), forS: this.anyOf(150, 240, 400) };
-    return this.anyOf(short, long, long);
+    return this.anyOf<Pick<Source, 'times' | 'forS'>>(short, long, long);
   }
 
   /** @param apart the events of each thing that fails by itself */
@@ -78,7 +78,7 @@ const shapes: { readonly [name: string]: (draw: Drawing) => Shape } = {
     const api = service({ calls: 'stock', timeout: '200ms', retries: draw.anyOf(1, 2), breaker: draw.anyOf(0, 5) });
     const errors = { configure: 'stock', set: { errors: draw.anyOf('30%', '60%') } };
     return {
-      parts: { users: draw.users('api'), api, stock: service({ count: 2, errors: draw.anyOf(0, '2%') }) },
+      parts: { users: draw.users('api'), api, stock: service({ count: 2, errors: draw.anyOf('0%', '2%') }) },
       failing: [draw.instances('crash', 'stock', 2), draw.failing(errors)],
     };
   },
@@ -147,7 +147,7 @@ const shapes: { readonly [name: string]: (draw: Drawing) => Shape } = {
       parts: {
         users: draw.users('api'),
         api,
-        pay: service({ workers: 100, work: '50ms', errors: draw.anyOf(0, '1%') }),
+        pay: service({ workers: 100, work: '50ms', errors: draw.anyOf('0%', '1%') }),
         tax: service(),
       },
       failing: [draw.failing(slow), draw.failing({ configure: 'tax', set: { errors: draw.anyOf('20%', '100%') } })],
