@@ -24,7 +24,12 @@ const speedOf = (server: string, item: number): Slider => ({
 export const sliders: FamilySliders = {
   'balance-turns': [
     { ...rate, from: 2, to: 40 },
-    { setting: 'serviceMean', label: { en: 'Work per request', zh: '处理时间' }, from: 10 * MILLISECOND, to: SECOND },
+    {
+      setting: 'serviceMean',
+      label: { en: 'Usual work per request', zh: '正常处理时间' },
+      from: 10 * MILLISECOND,
+      to: SECOND,
+    },
   ],
   'balance-credits': ['S1', 'S2', 'S3'].map((server, item) => ({ ...weightOf(server, item), to: 6 })),
   'balance-weighted': [weightOf('S1', 0), rate],
