@@ -25,7 +25,7 @@ export const texts = {
   'open.direction.both': '无向：每条链路都可以双向通行',
   'open.direction.one': '有向：只能从起点到终点',
   'open.both-ways': '需要双向链路，请选择“无向”。',
-  'open.system': '这张图画的像是一个系统。下面的角色是推测的，打开后可以在卡片上更正。',
+  'open.system': '这像是一张系统架构图。下面的角色是推测的，打开后可以在卡片上更正。',
   'open.system.run': '作为系统运行',
   'open.system.network': '改为当作路由器网络打开',
   'open.scenario': '一个场景：{title}',

@@ -33,7 +33,7 @@ export const texts = {
   'diagrams.whole': '不分组',
   'diagrams.packets': '{count} 个分组',
   'diagrams.order': '顺序',
-  'diagrams.requests': '{count} 个排队',
+  'diagrams.requests': '{count} 个在排队',
   'diagrams.map': '{node} 的拓扑图',
   'diagrams.news': '{from} 的通告正在传来',
   'diagrams.computes': '{time} 后重算路由',

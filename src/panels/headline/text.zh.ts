@@ -18,7 +18,7 @@ export const texts = {
   'headline.throughput.formula': '从开始至今：{done} ÷ {seconds} s = {rate}',
   'headline.reliability': '可靠性',
   'headline.packets-delivered': '数据包送达率',
-  'headline.reliability.definition': '已完成的占比，其余为失败或逾期：超过时限，或排在不断变长的队列中。',
+  'headline.reliability.definition': '已完成的占比，其余为失败或逾期。逾期指超过时限，或排在不断变长的队列中。',
   'headline.reliability.formula': '从开始至今：完成 {done} ÷（{done} + 失败 {failed} + {overdue}）= {percent}',
   'headline.key.formula': '命令行中的 {metric}',
   'headline.while': '{failure}期间',

@@ -66,7 +66,7 @@ export const texts = {
   'broker.lose.sentence_truncated':
     '<n>{node}</n> 截断日志，<n>{origin}</n> 的消息 <b>{number}</b> 随之丢失：新领导者没有这条消息。',
   'broker.lose.sentence_overrun':
-    '据 <n>{node}</n> 所知，发往 <n>{group}</n> 的队列已到高水位线，于是它丢弃这个队列的新消息 <b>{number}</b>。',
+    '据 <n>{node}</n> 所知，发往 <n>{group}</n> 的队列已到高水位线，于是它丢弃本该入队的消息 <b>{number}</b>。',
   'broker.lose.sentence_unwanted': '<n>{node}</n> 手里没有匹配的订阅，丢弃自己的消息 <b>{number}</b>。',
   'broker.lose.sentence_unserved':
     '<n>{node}</n> 手里没有 <b>{group}</b> 的匹配订阅，不把消息 <b>{number}</b> 发给它。',

@@ -124,7 +124,7 @@ export const keySteps: FamilySteps = {
         because(
           step('action.crash'),
           'The orders that it had stored and not yet published were only in its memory.',
-          '哪些订单已入库、还没发消息，只记在它的内存里。',
+          '哪些订单已经入库却还没发消息，只有它的内存里有记录。',
         ),
         step('action.restart'),
         step(
@@ -134,7 +134,7 @@ export const keySteps: FamilySteps = {
         ),
       ],
       steps: [
-        because(orderStored, 'The same transaction stores its message.', '同一个事务把它的消息也存了进去。'),
+        because(orderStored, 'The same transaction stores its message.', '对应的消息也在同一个事务里入库。'),
         step('action.crash'),
         step('action.restart'),
         step('service.relay'),

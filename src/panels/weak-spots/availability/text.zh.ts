@@ -1,7 +1,7 @@
 export const texts = {
   'failures.ask': '可用性有多高？',
   'failures.region': '可用性',
-  'failures.close': '关闭可用性',
+  'failures.close': '关闭可用性面板',
   'failures.how': '请填写各种故障多久发生一次、每次持续多久，例如间隔 30天、持续 1小时。空着的行不计入。',
   'failures.every': '间隔',
   'failures.for': '持续',
@@ -11,5 +11,5 @@ export const texts = {
   'failures.fewer': '收起空行',
   'failures.goal': '目标',
   'failures.goal.wrong': '请填写百分比，例如 99.9%。',
-  'failures.fix': '查找改法',
+  'failures.fix': '查找改进方案',
 } as const;

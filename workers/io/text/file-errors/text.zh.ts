@@ -63,7 +63,7 @@ const plain: Plain = {
   'config.none': '这些文件里既没有 Kubernetes 清单，也没有 Compose 文件。除链路追踪数据外，其他文件一次只能打开一个。',
   'config.which-compose': '这个文件夹里没有 compose.yaml，却有多个 Compose 文件：{names}。请直接打开你要的那几个。',
   'config.include':
-    '这个 Compose 文件引用了 {names}，而被引用的文件只能从它所在的文件夹及子文件夹读取。在页面上，请把整个文件夹拖进来。',
+    '这个 Compose 文件引用了 {names}，而被引用的文件必须位于这个 Compose 文件所在的文件夹或其子文件夹中。在页面上，请把整个文件夹拖进来。',
   'config.broken-file': '文件 {file} 不是合法的 YAML；单独打开它可以看到出错的位置。',
   'config.many-files': '涉及的文件超过了 {maximum} 个，请打开文件少一些的文件夹。',
   'config.template': '这是 Helm 模板，请打开“helm template”生成的结果。',
@@ -186,7 +186,7 @@ const plain: Plain = {
   'file.encoding-unknown': '文件声明的编码是 {encoding}，不支持这种编码；请另存为 UTF-8。',
   'file.encoding-broken':
     '第 {line} 行第 {column} 列：这些字节不符合 {encoding} 编码，文件使用的是其他编码；请另存为 UTF-8。',
-  'file.binary': '这不是文本文件。压缩包请先解压，表格请另存为 CSV，图片请打开它的源文件。',
+  'file.binary': '这不是文本文件。压缩包请先解压，表格请另存为 CSV，图片请改用绘图时的源文件。',
   'link.none': '这个地址里没有录像；分享链接的格式是 #/场景?r=…。',
   'link.alphabet': '链接里的录像：第 {position} 个字符是 {found}，分享链接中不会出现这个字符。',
   'link.damaged': '链接里的录像不完整，或者被改动过。',

@@ -80,7 +80,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'short.structured': '{name} 由多个值组成，只能在文件里设置。',
   'short.run-by-parts': '组件已经在运行 {protocol}；请从 "run" 中去掉它，改在组件上设置。',
   'short.period': '{path} 是 {found}，这里应是大于 0 的时长，例如 90s、20min、2h、30d 或 1y。',
-  'short.never-up': '{path} 必须短于 every，即两次故障开始的间隔。',
+  'short.never-up': '{path} 必须短于 every，即从一次故障开始到下一次故障开始的时间。',
   'short.overlap': '{other} 的 for 还没结束，{path} 又改动了同一个对象。请错开时间，或另写事件来结束它们。',
   'short.expansion': '到这里为止的别名展开后已超过 {maximum} 个字符，无法读取。',
   'short.circular': '这个别名位于它所引用的值之内，值不能包含自身。',

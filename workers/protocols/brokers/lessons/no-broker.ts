@@ -22,7 +22,7 @@ export const noBroker: CourseLesson = {
       when: at(630 * MILLISECOND),
       says: {
         en: 'The phone is slower than the camera, so its own queue fills first.',
-        zh: '手机处理得比摄像头发送得慢，消息先在手机的队列里积压。',
+        zh: '摄像头发得快，手机处理得慢，消息先在手机的队列里积压。',
       },
     },
     {

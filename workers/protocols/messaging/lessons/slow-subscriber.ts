@@ -19,7 +19,7 @@ export const slowSubscriber: CourseLesson = {
       when: { note: 'patterns.pass', after: 3 * MILLISECOND },
       says: {
         en: 'The broker sends a copy to each subscriber: stock, mail and print.',
-        zh: '消息代理给每个订阅者各发一份副本：库存、邮件和打印。',
+        zh: '消息代理给库存、邮件和打印这三个订阅者各发一份副本。',
       },
     },
     {

@@ -29,7 +29,7 @@ export const slowSubscriber = patternsScenario({
     },
     figures: [
       figure('messagesSent', 'Orders published', '发布的订单'),
-      countOf('dropped', 'patterns.full', { node: 'print' }, 'Lost at print', '打印丢掉的'),
+      countOf('dropped', 'patterns.full', { node: 'print' }, 'Lost at print', '打印服务丢失的订单'),
     ],
     expect: ['messagesSent > 2 * before', 'dropped > 0', 'before.dropped = 0'],
   },

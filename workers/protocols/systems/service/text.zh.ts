@@ -79,7 +79,7 @@ export const texts = {
   'service.undo.why': '<v>请求</v>= <b>{trace}</b>',
   'service.undo-failed.sentence': '{part} 没能完成撤销，<n>{node}</n> 只好放弃。',
   'service.saga.sentence': '<n>{node}</n> 的一个 Saga 结束。',
-  'service.saga.sentence_done': '<n>{node}</n> 的一个 Saga 每一步都成功了。',
+  'service.saga.sentence_done': '<n>{node}</n> 的一个 Saga 完成，每一步都成功了。',
   'service.saga.sentence_empty': '<n>{node}</n> 的一个 Saga 失败，没有需要撤销的步骤。',
   'service.saga.sentence_undone': '<n>{node}</n> 撤销了 {undone} 个步骤，请求以失败告终。',
   'service.saga.sentence_left': '请求以失败告终，<n>{node}</n> 还有 {left} 个步骤没能撤销。',
