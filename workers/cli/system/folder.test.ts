@@ -78,3 +78,21 @@ test.each([
 ])('the folder %j is refused with its cause', async (files, cause) => {
   expect((await show(folderOf(files), '.')).error).toContain(cause);
 });
+
+test.each([
+  "include: ['https://ci:${TOKEN}@git.invalid/s.git']",
+  `include: ['https://git.invalid/c.yaml?token=\${TOKEN}']\n${SHOP}`,
+  "services: { web: { image: shop, depends_on: ['${TOKEN}'], environment: ['${TOKEN}=http://elsewhere.invalid'] } }",
+])('a value of .env is not shown: %s', async (compose) => {
+  const { out, error } = await show(folderOf({ 'compose.yaml': compose, '.env': 'TOKEN=se//cret' }), '.');
+  expect(out + error).toContain('${TOKEN}');
+  expect(out + error).not.toContain('cret');
+});
+
+test('the only service does not call a second cache beside the one that it names', async () => {
+  const compose = `services:
+  web: { image: shop, environment: { CACHE: 'redis://kv:6379' } }
+  kv: { image: redis }
+  other: { image: redis }`;
+  expect((await documentOf(folderOf({ 'compose.yaml': compose }), '.')).parts.web.calls).toBe('kv');
+});

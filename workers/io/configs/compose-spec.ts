@@ -72,6 +72,11 @@ class Loader {
   readonly missing: string[] = [];
   readonly #readFile: ReadFile;
   #reads = 0;
+  /** The texts of the Compose files, and the name of each value of `.env`. */
+  readonly #texts: string[] = [];
+  readonly #variables = new Map<string, string>();
+  /** The paths of the included files, without the values of `.env`. */
+  readonly #shownAs = new Map<string, string>();
 
   constructor(read: ReadFile) {
     this.#readFile = read;
@@ -85,10 +90,20 @@ class Loader {
   ) {
     const inherited = outer?.environment ?? new Map<string, string>();
     const own = readEnvironment(envFiles.map((path) => this.#read(path) ?? '').join('\n'), inherited);
+    for (const [name, value] of own) this.#variables.set(value, name);
     const scope = { project, environment: new Map([...own, ...inherited]), way: [...(outer?.way ?? []), ...paths] };
     const model = paths.reduce<Json>((base, path) => withoutTags(this.#loadFile(base, path, scope)), {});
     return { model: objectIn(model), environment: scope.environment };
   }
+
+  /** A name that is shown must not carry a value that only `.env` has, since that may be a secret. */
+  masked = (name: string): string =>
+    [...this.#variables]
+      .filter(([value]) => name.includes(value) && !this.#texts.some((text) => text.includes(value)))
+      .sort(([a], [b]) => b.length - a.length)
+      .reduce((text, [value, variable]) => text.replaceAll(value, () => `\${${variable}}`), name);
+
+  #show = (path: string): string => this.#shownAs.get(path) ?? this.masked(path);
 
   #read(path: string): string | undefined {
     if (++this.#reads > READS_MAX) throw fileError('config.many-files', { maximum: READS_MAX });
@@ -98,17 +113,18 @@ class Loader {
   #parse(path: string, { environment, way }: Scope): JsonObject | undefined {
     const text = this.#read(path);
     if (text === undefined) return undefined;
+    this.#texts.push(text);
     try {
       return objectIn(interpolated(parseYaml(withTagsInKeys(withPlainSpaces(text))).value, environment));
     } catch (error) {
       if (!(error instanceof InputError) || (way.length === 1 && way[0] === path)) throw error;
-      throw fileError('config.broken-file', { file: shown(path) });
+      throw fileError('config.broken-file', { file: shown(this.#show(path)) });
     }
   }
 
   #loadFile(base: Json, path: string, scope: Scope): Json {
     const parsed = this.#parse(path, scope);
-    if (!parsed) this.missing.push(path);
+    if (!parsed) this.missing.push(this.#show(path));
     const { include, ...document } = parsed ?? {};
     const included = listOf(include).map((entry) => this.#include(entry, scope));
     const services = objectIn(document['services']);
@@ -121,8 +137,9 @@ class Loader {
     const { path = entry, project_directory: folder, env_file: envFile } = objectIn(entry);
     const resolve = (name: string): string => besideFile(scope.project, name);
     const paths = textsOf(path).map(resolve);
+    for (const name of textsOf(path)) this.#shownAs.set(resolve(name), resolve(this.masked(name)));
     if (paths.length === 0 || scope.way.length > NESTING_MAX || paths.some((one) => scope.way.includes(one))) {
-      this.missing.push(...paths);
+      this.missing.push(...paths.map(this.#show));
       return {};
     }
     const options = {
@@ -174,6 +191,8 @@ export type Project = {
   /** The services whose profiles are not asked for. */
   readonly inactive: readonly string[];
   readonly missing: readonly string[];
+  /** Puts the names of `.env` in the place of its values. */
+  readonly masked: (name: string) => string;
 };
 
 /**
@@ -194,5 +213,6 @@ export function loadCompose(paths: readonly string[], read: ReadFile): Project {
     model: { ...model, services: Object.fromEntries(services) },
     inactive: services.flatMap(([name, { profiles }]) => (isActive(listOf(profiles)) ? [] : name)),
     missing: loader.missing,
+    masked: loader.masked,
   };
 }

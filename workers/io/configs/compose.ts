@@ -81,7 +81,7 @@ function listHostNames(service: Field): readonly string[] {
  * @throws InputError
  */
 export function importCompose(paths: readonly string[], read: ReadFile): Imported {
-  const { model, inactive, missing } = loadCompose(paths, read);
+  const { model, inactive, missing, masked } = loadCompose(paths, read);
   const file = new Field('', model);
   const services = file.at('services').read().children;
   if (services.length === 0 && missing.length > 0) throw fileError('config.include', { names: missing.map(shortened) });
@@ -93,7 +93,8 @@ export function importCompose(paths: readonly string[], read: ReadFile): Importe
     services.map((service) => readContainer(service, hosts, off.includes(service.name))),
   );
   const unread = missing.map((path) => ({ name: 'include', owner: nameOf(path) }));
-  return { ...imported, leftOut: [...imported.leftOut, ...unread, ...file.listUnread(HARMLESS)] };
+  const leftOut = [...imported.leftOut, ...unread, ...file.listUnread(HARMLESS)];
+  return { ...imported, leftOut: leftOut.map((each) => ({ ...each, name: masked(each.name) })) };
 }
 
 /** The other files that a file includes or extends. */

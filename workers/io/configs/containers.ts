@@ -158,13 +158,15 @@ function connect(containers: readonly Container[], services: ReadonlyMap<string,
 }
 
 /**
- * A store that nobody calls belongs to the only service, or as `orders-db` to `orders`. A proxy without services behind
- * it serves files, as a service does.
+ * A store that nobody calls belongs as `orders-db` to `orders`, or to the only service unless that names another of its
+ * kind. A proxy without services behind it serves files, as a service does.
  */
 function completeCalls(all: readonly Service[]): void {
   const owners = all.filter(({ kind }) => kind === 'service');
+  const called = owners.flatMap(({ needs }) => [...needs]);
   for (const store of all.filter((one) => !isProgram(one) && !isBroker(one) && !isCalled(one, all))) {
-    owners.find(({ name }) => owners.length === 1 || store.name.replace(/[-_][^-_]+$/, '') === name)?.needs.add(store);
+    const isOnlyOwner = owners.length === 1 && !called.some(({ kind }) => kind === store.kind);
+    owners.find(({ name }) => isOnlyOwner || store.name.replace(/[-_][^-_]+$/, '') === name)?.needs.add(store);
   }
   for (const proxy of all.filter(({ kind }) => kind === 'balancer')) {
     if (proxy.needs.size === 0 || ![...proxy.needs].every(isProgram)) proxy.kind = 'service';

@@ -40,7 +40,7 @@ const WORDS: readonly (readonly [Role, RegExp])[] = [
   ],
   [
     'clients',
-    /^(users?|browsers?|customers?|visitors?|actors?|person|people|mobile|ios|android|postman|usuarios?|navigateur|utilisateurs?)$|(用户|浏览器|小程序|移动端)$/,
+    /^(users?|browsers?|customers?|visitors?|actors?|person|people|mobile|ios|android|postman|usuarios?|navigateur|utilisateurs?|pwa|пользовател[ьи])$|(用户|浏览器|小程序|移动端|手机)$/,
   ],
   [
     'app',
@@ -110,7 +110,10 @@ function guessByShape(shape: string): Role | undefined {
  */
 export function guessRole({ title, details }: Label, shape: string, frame: string): Role {
   const drawn = guessByShape(shape);
-  const named = guessByTitle(title);
+  const byTitle = guessByTitle(title);
+  // Redis may serve as a queue: `Redis (Celery broker)`.
+  const isQueue = byTitle === 'cache' && details.some((text) => listRoles(text)[0] === 'queue');
+  const named = isQueue ? 'queue' : byTitle;
   const alone = details.map(listRoles).find((roles) => roles.length === 1 && roles[0] && !PEOPLE.includes(roles[0]));
   // The members of "Kafka" are topics, and those of "Clients" are clients; "API gateway" may hold anything.
   const [around] = listRoles(frame);

@@ -185,3 +185,10 @@ test('any arrows between any boxes give a system that runs, or say that there is
     { seed: 1, numRuns: 150 },
   );
 });
+
+test('a cache that is described as a broker carries messages', async () => {
+  expect(await partsOf('User --> API -->|enqueue| R[("Redis (Celery broker)")] --> Worker')).toMatchObject({
+    api: { publishes: 'redis' },
+    worker: { consumes: 'redis' },
+  });
+});

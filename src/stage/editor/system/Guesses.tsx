@@ -37,7 +37,7 @@ export function Guesses(props: Props): ReactNode {
             style={{ left: x, top: y }}
             aria-label={name}
             title={name}
-            onClick={() => sheet.editing.change((before, { kinds }) => turned(before, route, kinds))}
+            onClick={() => sheet.editing.change((before, form) => turned(before, route, form))}
           >
             <PartIcon icon={TURN_ICON} />
           </button>

@@ -50,10 +50,20 @@ test('new clients replace those that called them', () => {
 });
 
 test('an arrow turns only where the kinds allow it', () => {
-  expect(turned(chain, { from: 'b', to: 'c', kind: 'calls' }, kinds)['parts']).toEqual({
+  expect(turned(chain, { from: 'b', to: 'c', kind: 'calls' }, { kinds, parts: {} })['parts']).toEqual({
     ...chain.parts,
     b: { is: 'program', count: 12, region: 'eu' },
     c: { is: 'program', calls: 'b' },
   });
-  expect(turned(chain, { from: 'users', to: 'a', kind: 'calls' }, kinds)).toBe(chain);
+  expect(turned(chain, { from: 'users', to: 'a', kind: 'calls' }, { kinds, parts: {} })).toBe(chain);
+});
+
+test('the clients that a part was given go when an arrow is turned to it', () => {
+  const prices = { 'prices-users': { is: 'people', calls: 'prices' }, prices: { is: 'program', calls: 'c' } };
+  const drawn = { parts: { ...chain.parts, ...prices } };
+  expect(turned(drawn, { from: 'prices', to: 'c', kind: 'calls' }, { kinds, parts: {} })['parts']).toEqual({
+    ...chain.parts,
+    c: { is: 'program', calls: 'prices' },
+    prices: { is: 'program' },
+  });
 });

@@ -21,8 +21,12 @@ import {
 export const canTurn = (document: JsonObject, { from, to }: Call, kinds: Kinds): boolean =>
   arrowBetween(document, to, from, kinds) !== undefined;
 
-export function turned(document: JsonObject, call: Call, kinds: Kinds): JsonObject {
-  return canTurn(document, call, kinds) ? connected(disconnected(document, call), call.to, call.from, kinds) : document;
+/** A part that nothing called was given clients, which go once it has a caller. */
+export function turned(document: JsonObject, call: Call, known: Known): JsonObject {
+  if (!canTurn(document, call, known.kinds)) return document;
+  const changed = connected(disconnected(document, call), call.to, call.from, known.kinds);
+  const added = `${call.from}-users`;
+  return partsOf(changed).has(added) ? without(changed, [added], known) : changed;
 }
 
 function callOf({ part, kind, end }: Arrow): Call {
