@@ -24,7 +24,7 @@ export const examples: { readonly [command: string]: readonly string[] } = {
     'show raft-election --short > mine.yaml',
     'show routing-ring > mine.json',
     'show orders.pcapng --simulate > orders.json',
-    'show architecture.drawio --simulate --short > shop.yaml',
+    'show architecture.drawio --simulate --short > system.yaml',
   ],
   run: [
     'run routing-abilene --until 10s --json',

@@ -1,6 +1,7 @@
 /** The commands and examples that the documents show, and the reader's own files that those commands name. */
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { drawioModel } from '../../../io/testing/drawings.ts';
 import { catalog } from '../../../protocols/registry.ts';
 import { createSimulator } from '../../../service/simulator.ts';
 import { filesUnder, root } from '../../testing/sources.ts';
@@ -44,6 +45,10 @@ export async function writeReadersFiles(folder: string): Promise<void> {
   for (const name of ['results', 'shards', 'examples']) mkdirSync(path.join(folder, name));
   write('my-system.yaml', first('yaml', 'docs/guide.md'));
   for (const name of ['before.yaml', 'after.yaml', 'examples/before.yaml']) write(name, SMALL_SYSTEM);
+  const failing = `${SMALL_SYSTEM}\nfailures: [{ crash: api, every: 1y, for: 1min }]\nexpect: [availability >= 99%]`;
+  for (const name of ['design.yaml', 'examples/two-zones.yaml']) write(name, failing);
+  write('design.mmd', first('text', 'docs/drawings.md'));
+  write('architecture.drawio', `<mxfile><diagram>${drawioModel}</diagram></mxfile>`);
   write('election.js', first('js', 'docs/algorithms.md'));
   write('shop.yaml', first('yaml', 'docs/systems.md'));
   write('morning.csv', first('csv', 'docs/request-logs.md'));
