@@ -33,13 +33,13 @@ function listRows(spans: readonly DelaySpan[], joinsLinks = false): Row[] {
   return joinsLinks || rows.length <= ROWS_MAX ? rows : listRows(spans, true);
 }
 
-/** Where the rows scroll on the stage, scrolls to the one that explains most of the delay. */
+/** In Present, where a clicker cannot scroll, scrolls to the one that explains most of the delay. */
 function useRowInView(at: number) {
   const table = useRef<HTMLTableElement>(null);
   useEffect(() => {
     const { rows, parentElement: box } = table.current ?? {};
     const [first, row] = [rows?.[0], rows?.[at]];
-    if (!first || !row || !box?.closest('.stageview')) return undefined;
+    if (!first || !row || !box?.closest('.slide .stageview')) return undefined;
     const observer = new ResizeObserver(() => {
       const isBelow = row.offsetTop + 1.5 * row.offsetHeight > box.clientHeight;
       box.scrollTop = isBelow ? row.offsetTop - first.offsetTop - first.offsetHeight : 0;
