@@ -37,7 +37,7 @@ export function Guesses(props: Props): ReactNode {
             style={{ left: x, top: y }}
             aria-label={name}
             title={name}
-            onClick={() => sheet.editing.change((before, form) => turned(before, route, form))}
+            onClick={() => sheet.editing.change((before, known) => turned(before, route, known))}
           >
             <PartIcon icon={TURN_ICON} />
           </button>
