@@ -80,7 +80,8 @@ export function AvailabilityPanel({ session }: Props): ReactNode {
         {hasFailures && !report && !problem ? <Searching session={session} state={state} /> : null}
         {form ? (
           <FailureTable
-            form={form}
+            // The form arrives later, and skips a version that is undone meanwhile.
+            form={{ ...form, document }}
             figure={result?.groups[0]}
             measured={measured}
             onChange={(id, times) => editing.change((_document, now) => withTimes(now, id, times))}
