@@ -41,7 +41,7 @@ test('after a cut under Dijkstra one button measures the loss, and Recent shows 
   await button(page, 'Measure the loss with Link-State').click();
   await expect(answerCard(page)).toContainText(REROUTED, WORK);
   await expect(link(page, 'a–b')).toHaveAccessibleName(/cut/);
-  await expect(link(page, 'a–b')).toHaveAttribute('data-fate', 'old', WORK);
+  await expect(link(page, 'a–b')).toHaveAttribute('data-rerouting', 'old', WORK);
   await expect(page.locator('.track .lane')).toHaveCount(0);
   await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('Convergence time');
   await page.getByRole('link', { name: 'Scenarios', exact: true }).click();
@@ -54,11 +54,11 @@ test('a changed cost ends the route that an earlier repair has drawn', async ({ 
   await button(page, 'Measure the loss with Link-State').click();
   await expect(answerCard(page)).toContainText(REROUTED, WORK);
   await button(page, 'Go to the result').click(WORK);
-  await expect(link(page, 'a–b')).toHaveAttribute('data-fate', 'old', WORK);
+  await expect(link(page, 'a–b')).toHaveAttribute('data-rerouting', 'old', WORK);
   await link(page, 'a–b').press('h');
   await settle(page);
   await button(page, 'Go to the result').click(WORK);
-  await expect(link(page, 'a–b')).toHaveAttribute('data-fate', 'taken', WORK);
+  await expect(link(page, 'a–b')).toHaveAttribute('data-rerouting', 'taken', WORK);
   await link(page, 'a–b').press('Enter');
   await page.getByText('Cost, latency and loss').click();
   await page.getByRole('textbox', { name: /^Cost/ }).first().fill('9');
@@ -66,7 +66,7 @@ test('a changed cost ends the route that an earlier repair has drawn', async ({ 
   await expect(answerCard(page)).toContainText('The cost of a → b is now 9.', WORK);
   await settle(page);
   await button(page, 'Go to the result').click();
-  await expect(link(page, 'a–b')).toHaveAttribute('data-fate', 'old', WORK);
+  await expect(link(page, 'a–b')).toHaveAttribute('data-rerouting', 'old', WORK);
 });
 
 test('under Link-State a drawn ring shows a route at once; a cut before the first event waits for the routes', async ({

@@ -159,7 +159,9 @@ async function goToAnswer(page: Page): Promise<void> {
 }
 
 test.describe('after own actions', () => {
-  test('a phone sends a request from the stage, and shows its fate whole, with Next in its place', async ({ page }) => {
+  test('a phone sends a request from the stage, and shows its outcome whole, with Next in its place', async ({
+    page,
+  }) => {
     await page.setViewportSize(sizes[2]);
     await openScenario(page, 'raft-wrong-side', '2.6 s');
     const place = await button(page, 'Next').boundingBox();

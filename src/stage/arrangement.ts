@@ -291,13 +291,13 @@ export class Arrangement {
         this.parts.frame(),
       ) ?? null;
     sheet.lanes = plan;
-    this.tellWords();
+    this.placeWords();
     for (const [id, { x, y }] of plan?.positions ?? []) sheet.positions.set(id, { x, y: top + y });
     return plan !== null;
   }
 
   /** Sets the CSS variables that position the text beside the lanes. */
-  private tellWords(): void {
+  private placeWords(): void {
     const holder = this.parts.layers.all.parentElement?.parentElement;
     const { lanes } = this.parts.sheet;
     for (const side of ['left', 'top', 'middle'] as const) {

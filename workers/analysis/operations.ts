@@ -40,7 +40,7 @@ export class OperationsReader {
   /** @param end The first event that is not read. */
   *read(end: number): Pausable<OperationHistory> {
     if (this.#hasClients) yield* replayTo(this.#kernel, end, (event) => this.#take(event));
-    return this.#told();
+    return this.#listed();
   }
 
   #take(event: TapeEvent): void {
@@ -52,7 +52,7 @@ export class OperationsReader {
     }
   }
 
-  #told(): OperationHistory {
+  #listed(): OperationHistory {
     const { operations } = this.#history;
     const first = Math.max(0, operations.length - OPERATIONS_MAX);
     const keys = judgeHistory(operations, STEPS_MAX);
@@ -67,14 +67,14 @@ export class OperationsReader {
     return {
       operations: operations
         .slice(first)
-        .map((operation, at) => this.#toldOf(operation, orderOf.get(first + at) ?? null)),
+        .map((operation, at) => this.#summarise(operation, orderOf.get(first + at) ?? null)),
       before: first,
       orders: orders.all,
       keys: keys.map(({ key, judgement }) => ({ key, verdict: judgement.verdict })),
     };
   }
 
-  #toldOf(operation: HistoryOperation, order: number | null): ClientOperation {
+  #summarise(operation: HistoryOperation, order: number | null): ClientOperation {
     const { client, request, key, outcome, invoked, returned, invokedAt, returnedAt } = operation;
     return {
       client,
@@ -107,13 +107,13 @@ class Orders {
     if (known !== undefined) return known;
     const { order, value, blocked } = linearization;
     const places = order.map((index) => operations[index]! - this.#first);
-    const told = places.filter((place) => place >= 0);
+    const listed = places.filter((place) => place >= 0);
     this.#known.set(linearization, this.all.length);
     return (
       this.all.push({
         key,
-        operations: told,
-        before: places.length - told.length,
+        operations: listed,
+        before: places.length - listed.length,
         value: valueText(value),
         blocked: blocked === null ? null : Math.max(-1, operations[blocked]! - this.#first),
       }) - 1

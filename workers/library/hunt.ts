@@ -1,6 +1,6 @@
 import { counterexample } from '../analysis/hunt/counterexample.ts';
 import { huntSeed } from '../analysis/hunt/hunt.ts';
-import { tellStory } from '../analysis/hunt/story.ts';
+import { describeStory } from '../analysis/hunt/story.ts';
 import { tally } from '../analysis/hunt/tally.ts';
 import { protocolsOf } from '../core/kernel/protocols.ts';
 import { EFFORT_USUAL, faultKinds, usualFaults, type FaultKind } from '../core/model/fault.ts';
@@ -34,7 +34,7 @@ export async function hunt<State>(
     faults,
     ...found,
     recording,
-    story: recording ? tellStory(recording, registry) : [],
+    story: recording ? describeStory(recording, registry) : [],
     warnings,
   };
 }

@@ -1,6 +1,6 @@
 /** Which steps the story of a failure tells, and in which words. */
 import { expect, test } from 'vitest';
-import { tellStory } from '../analysis/hunt/story.ts';
+import { describeStory } from '../analysis/hunt/story.ts';
 import type { Recording } from '../core/contract/types.ts';
 import { defineProtocol, hunt, type Runnable, type Store } from './index.ts';
 import { prepareScenario } from './scenario.ts';
@@ -40,7 +40,7 @@ test('a story has the earlier step in which another node changed the field that 
 test('a story is told in Chinese too', async () => {
   const { recording } = await hunt(sameTerm, withoutFaults);
   const { registry } = await prepareScenario(sameTerm, {});
-  const story = tellStory(recording as Recording, registry, 'zh').map(({ text }) => text);
+  const story = describeStory(recording as Recording, registry, 'zh').map(({ text }) => text);
   expect(story).toContain('n2 的定时器 elect 到期；term 0 → 2');
 });
 

@@ -8,7 +8,7 @@ import { counterexample } from '../analysis/hunt/counterexample.ts';
 import { Explorer, type Exploration } from '../analysis/explore/explore.ts';
 import { recordWay } from '../analysis/explore/record.ts';
 import { huntSeed, type Hunt } from '../analysis/hunt/hunt.ts';
-import { tellStory } from '../analysis/hunt/story.ts';
+import { describeStory } from '../analysis/hunt/story.ts';
 import type { Counterexample, Explored, ExploreRequest, HuntOutcome, HuntRequest } from './contract.ts';
 import { writeLink } from '../io/recordings/share.ts';
 import type { Catalog } from '../protocols/catalog.ts';
@@ -39,8 +39,8 @@ export class Searches {
     const hunt = await this.#huntOf(request);
     const found = counterexample(hunt, seed, small);
     if (!found || !small) return this.#linked(found);
-    const tell = (language: 'en' | 'zh') => tellStory(found.recording, hunt.registry, language);
-    return this.#linked({ ...found, story: { en: tell('en'), zh: tell('zh') } });
+    const describe = (language: 'en' | 'zh') => describeStory(found.recording, hunt.registry, language);
+    return this.#linked({ ...found, story: { en: describe('en'), zh: describe('zh') } });
   }
 
   async explore(request: ExploreRequest | null, states: number): Promise<Explored> {

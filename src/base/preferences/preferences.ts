@@ -50,7 +50,7 @@ const themes: readonly unknown[] = ['light', 'dark', 'system'] satisfies Theme[]
 const languages: readonly unknown[] = ['en', 'zh'] satisfies Language[];
 
 /** Keeps only the valid fields of the stored preferences, which may be corrupt or from another version. */
-function soundOf(stored: unknown): Partial<Preferences> {
+function validPreferences(stored: unknown): Partial<Preferences> {
   if (typeof stored !== 'object' || stored === null) return {};
   const {
     theme,
@@ -89,7 +89,7 @@ export const preferences = createStore<Preferences>()(
       name: KEY,
       version: 1,
       storage: createJSONStorage(() => storage),
-      merge: (stored, current) => ({ ...current, ...soundOf(stored) }),
+      merge: (stored, current) => ({ ...current, ...validPreferences(stored) }),
     },
   ),
 );

@@ -19,7 +19,7 @@ async function explored(
     request,
     most,
     now: () => (time += tickMilliseconds),
-    tell: (state) => states.push(state),
+    report: (state) => states.push(state),
   });
   return states;
 }

@@ -36,15 +36,15 @@ type Exploring = {
   /** The maximum number of states. */
   readonly most: number;
   readonly now: () => number;
-  readonly tell: (state: ExploreState) => void;
+  readonly report: (state: ExploreState) => void;
 };
 
 /** To stop the exploration, terminate its worker. */
-export async function explore({ simulator, request, most, now, tell }: Exploring): Promise<void> {
+export async function explore({ simulator, request, most, now, report }: Exploring): Promise<void> {
   let state = unexplored;
   const become = (change: Partial<ExploreState>): void => {
     state = { ...state, ...change };
-    tell(state);
+    report(state);
   };
   // Exclude the worker's start-up from the measured time.
   await simulator.hello(CONTRACT_VERSION);

@@ -40,7 +40,7 @@ async function play(ends: { readonly [seed: number]: HuntOutcome['result'] }, co
     first: 1,
     count,
     now: () => time,
-    tell: (state) => states.push(state),
+    report: (state) => states.push(state),
   });
   return { states, asked, last: states.at(-1) };
 }
@@ -95,7 +95,7 @@ test('what the worker refuses ends it', async () => {
     first: 1,
     count: 5,
     now: () => 0,
-    tell: (state) => states.push(state),
+    report: (state) => states.push(state),
   });
   expect(states).toEqual([{ ...initialHuntState, phase: 'over', problem }]);
 });

@@ -46,15 +46,15 @@ type Hunting = {
   readonly first: number;
   readonly count: number;
   readonly now: () => number;
-  readonly tell: (state: HuntState) => void;
+  readonly report: (state: HuntState) => void;
 };
 
 /** Hunts until a seed fails or all seeds are done. To stop the hunt, close its pool. */
-export async function hunt({ pool, request, first, count, now, tell }: Hunting): Promise<void> {
+export async function hunt({ pool, request, first, count, now, report }: Hunting): Promise<void> {
   let state = initialHuntState;
   const become = (change: Partial<HuntState>): void => {
     state = { ...state, ...change };
-    tell(state);
+    report(state);
   };
   const start = now();
   let piece = 1;

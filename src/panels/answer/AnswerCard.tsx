@@ -11,7 +11,7 @@ import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import { longNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
-import { Fate, FateBeside, FollowFooter, FollowHeading } from './Fate.tsx';
+import { Outcome, OutcomeBeside, FollowFooter, FollowHeading } from './Outcome.tsx';
 import { useFollowed } from '../follow/useFollowed.ts';
 import { KeyStepList } from '../key-steps/KeyStepList.tsx';
 import { RunLabel } from '../settings/RunLabel.tsx';
@@ -120,8 +120,14 @@ function drawFollowed({
       followed={followed}
       footer={followed && <FollowFooter session={session} followed={followed} />}
     >
-      {followed ? <Fate session={session} followed={followed} /> : <Paragraph session={session} answer={undefined} />}
-      {followed?.sentBy && beside ? <FateBeside session={session} followed={followed} beside={beside.session} /> : null}
+      {followed ? (
+        <Outcome session={session} followed={followed} />
+      ) : (
+        <Paragraph session={session} answer={undefined} />
+      )}
+      {followed?.sentBy && beside ? (
+        <OutcomeBeside session={session} followed={followed} beside={beside.session} />
+      ) : null}
     </KeyStepList>
   );
 }

@@ -91,10 +91,10 @@ export function useBranchAnswer(runs: readonly RunOnPage[], slid: readonly Sessi
 /** Stores the author's answer for the strip of figures, and whether the action is unsuggested. `first` is run A. */
 export function useAnswerInStrip({ session, answer, isOfPair, actedIn }: Asked, first: Session): void {
   const value = valueOf(answer);
-  const tellsOwnAction = actedIn.length > 0 || value?.isSuggested === false;
+  const isAboutOwnAction = actedIn.length > 0 || value?.isSuggested === false;
   useEffect(() => {
-    for (const { store } of [first, session]) store.setState({ tellsOwnAction });
-  }, [first, session, tellsOwnAction]);
+    for (const { store } of [first, session]) store.setState({ isAboutOwnAction });
+  }, [first, session, isAboutOwnAction]);
   const written = value?.written ? value : null;
   useEffect(() => {
     if (!written) return undefined;

@@ -25,9 +25,9 @@ export function BrokenRoutes({ session, stage }: LinkMarksProps): ReactNode {
     const wanted = new Map<string | undefined, RouteLook>(JSON.parse(drawn) as [string, RouteLook][]);
     const all = [...(stage.current?.querySelectorAll<SVGGElement>('g.ln') ?? [])];
     const marked = all.filter(({ dataset }) => wanted.has(dataset['link']));
-    for (const { dataset } of marked) dataset['fate'] = wanted.get(dataset['link']);
+    for (const { dataset } of marked) dataset['rerouting'] = wanted.get(dataset['link']);
     return () => {
-      for (const { dataset } of marked) delete dataset['fate'];
+      for (const { dataset } of marked) delete dataset['rerouting'];
     };
   }, [drawn, stage, frame?.topology]);
   const shown = new Set(looks.values());
@@ -39,7 +39,7 @@ export function BrokenRoutes({ session, stage }: LinkMarksProps): ReactNode {
       {(['taken', 'broken', 'old'] as const)
         .filter((look) => shown.has(look))
         .map((look) => (
-          <li key={look} data-fate={look}>
+          <li key={look} data-rerouting={look}>
             {text(`consequence.key.${names[look]}`, ends, longNames(session))}
           </li>
         ))}

@@ -24,8 +24,8 @@ type Router = MapsDiagram['routers'][number];
 /** Each router's own map, marked while it differs from the network. The mark names the destination whose route is shown. */
 export function Maps({ diagram, view, width, height }: DiagramProps<MapsDiagram>): ReactNode {
   const { frame, awaited } = useNow();
-  const news = frame.flights.flatMap(({ message, flight }) =>
-    isObject(message) && message['kind'] === diagram.news ? flight : [],
+  const updates = frame.flights.flatMap(({ message, flight }) =>
+    isObject(message) && message['kind'] === diagram.updateKind ? flight : [],
   );
   const to = awaited === 'prediction' ? undefined : view.mark?.toString();
   const routers = view.nodes?.flatMap((id) => diagram.routers.filter(({ node }) => node === id)) ?? diagram.routers;
@@ -46,7 +46,7 @@ export function Maps({ diagram, view, width, height }: DiagramProps<MapsDiagram>
           <RouterCard
             router={router}
             to={to}
-            news={news.filter((flight) => flight.to === router.node)}
+            updates={updates.filter((flight) => flight.to === router.node)}
             places={places}
           />
         </g>
@@ -84,7 +84,7 @@ type CardProps = {
   readonly router: Router;
   readonly to: string | undefined;
   /** The messages on their way to this router that may change its map. */
-  readonly news: readonly Flight[];
+  readonly updates: readonly Flight[];
   readonly places: ReadonlyMap<string, Point>;
 };
 
@@ -119,15 +119,15 @@ function RouterCard(props: CardProps): ReactNode {
   );
 }
 
-/** The route, and what it waits for: news, or the end of the wait before computing. */
-function Foot({ router: { node, routes, computesIn }, to, news }: CardProps): ReactNode {
+/** The route, and what it waits for: an update, or the end of the wait before computing. */
+function Foot({ router: { node, routes, computesIn }, to, updates }: CardProps): ReactNode {
   const [text, names, { awaited }] = [useText(), use(NamesContext), useNow()];
   const route = routes.find((each) => each.to === to);
   const key = route?.isStale ? 'old-route' : route?.via.join() === to ? 'direct-route' : 'route';
   const way = route ? text(`diagrams.${key}`, route, names) : text('diagrams.no-route', { to: to ?? '' }, names);
   const time = computesIn === null ? null : formatDuration(Math.ceil(computesIn / MILLISECOND) * MILLISECOND);
   const waits = time === null || awaited === 'prediction' ? '' : text('diagrams.computes', { time });
-  const next = news[0] ? text('diagrams.news', { from: news[0].from }, names) : waits;
+  const next = updates[0] ? text('diagrams.news', { from: updates[0].from }, names) : waits;
   const hasWay = to !== undefined && to !== node;
   const line = { x: WIDTH / 2, room: WIDTH - 16 };
   return (
@@ -139,7 +139,7 @@ function Foot({ router: { node, routes, computesIn }, to, news }: CardProps): Re
 }
 
 /** The first link of the route is drawn over the map, also where the map no longer has it. */
-function SmallMap({ router, to, news, places }: CardProps): ReactNode {
+function SmallMap({ router, to, updates, places }: CardProps): ReactNode {
   const [names, { frame, time }] = [use(NamesContext), useNow()];
   const route = router.routes.find((each) => each.to === to);
   const own = places.get(router.node)!;
@@ -167,7 +167,7 @@ function SmallMap({ router, to, news, places }: CardProps): ReactNode {
           </g>
         ) : null;
       })}
-      {news.map((flight, at) => {
+      {updates.map((flight, at) => {
         const { x, y } = between(places.get(flight.from) ?? own, own, positionAt(flight, time).head);
         return <circle key={at} className="filled ringed k-orange" cx={x} cy={y} r={12} />;
       })}

@@ -1,4 +1,4 @@
-/** Sending and following one request. Its steps and its fate come from the worker. */
+/** Sending and following one request. Its steps and its outcome come from the worker. */
 export const texts = {
   'request.ping': 'Ping',
   'request.request': 'Send a request',

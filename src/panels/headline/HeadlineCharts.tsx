@@ -12,7 +12,7 @@ import { WhatHappened } from './WhatHappened.tsx';
 import { WorkChart } from './WorkChart.tsx';
 import './headline.css';
 
-/** The fate of the offered work and the run's history, then each headline figure with its chart and formula. */
+/** The outcome of the offered work and the run's history, then each headline figure with its chart and formula. */
 export function HeadlineCharts({ session }: { readonly session: Session }): ReactNode {
   const { subject, figures, runs, end } = useHeadlines(session);
   const charted = figures.filter(({ series }) => series.length > 0);

@@ -9,7 +9,7 @@ import { RunLabel } from '../settings/RunLabel.tsx';
 import type { RunHeadline } from './useHeadlines.ts';
 
 /** The stacking order of a bar, from bottom to top. */
-const FATES = ['done', 'failed', 'overdue', 'pending'] as const;
+const OUTCOMES = ['done', 'failed', 'overdue', 'pending'] as const;
 
 type Props = { readonly run: RunHeadline; readonly subject: HeadlineSubject; readonly end: Nanoseconds };
 
@@ -19,13 +19,13 @@ export function WorkChart({ run, subject: { unit, window }, end }: Props): React
   const { now, windows, session } = run;
   const top = windows.reduce((most, { offered }) => Math.max(most, offered), 0);
   if (!now || top === 0) return null;
-  const title = text('headline.fates', { unit: nameUnit(unit)[currentLanguage()], window: formatDuration(window) });
+  const title = text('headline.outcomes', { unit: nameUnit(unit)[currentLanguage()], window: formatDuration(window) });
   const width = Math.max(windows.length, end / window);
-  const pathOf = (fate: (typeof FATES)[number]): string =>
+  const pathOf = (outcome: (typeof OUTCOMES)[number]): string =>
     windows
       .map((counts: WorkCounts, at) => {
-        const below = FATES.slice(0, FATES.indexOf(fate)).reduce((sum, each) => sum + counts[each], 0);
-        return counts[fate] > 0 ? `M${at + 0.05} ${top - below}h0.9v${-counts[fate]}h-0.9z` : '';
+        const below = OUTCOMES.slice(0, OUTCOMES.indexOf(outcome)).reduce((sum, each) => sum + counts[each], 0);
+        return counts[outcome] > 0 ? `M${at + 0.05} ${top - below}h0.9v${-counts[outcome]}h-0.9z` : '';
       })
       .join('');
   return (
@@ -33,19 +33,21 @@ export function WorkChart({ run, subject: { unit, window }, end }: Props): React
       <h2>
         <RunLabel session={session} /> {title}
       </h2>
-      <p className="fates">
-        {FATES.map((fate) => (
-          <span key={fate} data-fate={fate}>
-            {text(`headline.fate.${fate}`, { count: formatCount(now[fate]) })}
-            {fate === 'done' && now.late > 0 ? text('headline.done-late', { count: formatCount(now.late) }) : null}{' '}
+      <p className="outcomes">
+        {OUTCOMES.map((outcome) => (
+          <span key={outcome} data-outcome={outcome}>
+            {text(`headline.outcome.${outcome}`, { count: formatCount(now[outcome]) })}
+            {outcome === 'done' && now.late > 0
+              ? text('headline.done-late', { count: formatCount(now.late) })
+              : null}{' '}
           </span>
         ))}
       </p>
       <div className="plot" aria-hidden="true">
         <span className="top">{formatCount(top)}</span>
         <svg className="curves" viewBox={`0 0 ${width} ${top}`} preserveAspectRatio="none">
-          {FATES.map((fate) => (
-            <path key={fate} data-fate={fate} d={pathOf(fate)} />
+          {OUTCOMES.map((outcome) => (
+            <path key={outcome} data-outcome={outcome} d={pathOf(outcome)} />
           ))}
         </svg>
         <span className="from">0</span>

@@ -113,7 +113,7 @@ function reliability({ unit }: HeadlineSubject, period: string, text: Translate)
         percent: formatReliability(reading.reliability),
         done: formatCount(reading.done),
         failed: formatCount(reading.failed),
-        overdue: text('headline.fate.overdue', { count: formatCount(reading.overdue) }),
+        overdue: text('headline.outcome.overdue', { count: formatCount(reading.overdue) }),
       });
       return unit === 'entries' ? text('headline.entries.left-out', { formula }) : formula;
     },

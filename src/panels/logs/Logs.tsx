@@ -7,7 +7,7 @@ import type { Session } from '../../run/state/types.ts';
 import './logs.css';
 
 /** The number of newest entries that show their commands. Older ones show only their terms. */
-const TOLD = 10;
+const WIDE_ENTRIES = 10;
 /** From this many equal entries in a row, only their terms are shown. */
 const SAME_MIN = 5;
 /** With more logs than this, the rows are shorter, to fit into the drawer. */
@@ -33,7 +33,8 @@ export function Logs({ session }: { readonly session: Session }): ReactNode {
   const cells = rows.flatMap(({ entries, deleted }) => [...entries, ...deleted]);
   const indexes = [...new Set(cells.map(({ index }) => index))].filter((index) => index >= first).sort((a, b) => a - b);
   const same = endOfSame(rows, last);
-  const isNarrow = (index: number): boolean => index <= last - TOLD || (same - first >= SAME_MIN && index < same);
+  const isNarrow = (index: number): boolean =>
+    index <= last - WIDE_ENTRIES || (same - first >= SAME_MIN && index < same);
   // The newest entries are at the right.
   useLayoutEffect(() => {
     if (box.current) box.current.scrollLeft = box.current.scrollWidth;

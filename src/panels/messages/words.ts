@@ -32,7 +32,7 @@ export function wordOf({ cell, counts }: Slot, neighbours: readonly (Slot | null
   return { text: optional(cell.overtaken ? 'messages.overtaken' : `messages.state.${cell.state}`), isBad: false };
 }
 
-/** Neighbours share their word. Where words collide, bad news stays, and so does the first of each. */
+/** Neighbours share their word. Where words collide, those of failures stay, and so does the first of each. */
 export function placeWords(words: readonly Word[], left: number, right: number): Word[] {
   const half = ({ text }: Word): number => textWidth(text, SMALL, true) / 2 + 3;
   const joined = words.flatMap((word, at) => {

@@ -8,14 +8,14 @@ import { useWhileComputed } from '../../run/state/useWhileComputed.ts';
 export function useOperations(session: Session): OperationHistory | null {
   const { simulator, store } = session;
   const current = useStore(store, (state) => state.branch);
-  const [told, setTold] = useState<{ readonly branch: number; readonly history: OperationHistory } | null>(null);
+  const [loaded, setLoaded] = useState<{ readonly branch: number; readonly history: OperationHistory } | null>(null);
   const ask = useCallback(
     async (run: RunId, branch: BranchId) => {
       const history = await simulator.operations(run, branch);
-      return () => setTold({ branch, history });
+      return () => setLoaded({ branch, history });
     },
     [simulator],
   );
   useWhileComputed(session, ask);
-  return told?.branch === current ? told.history : null;
+  return loaded?.branch === current ? loaded.history : null;
 }

@@ -35,19 +35,21 @@ function useDetail(session: Session, packet: PacketId): PacketDetail | null {
   const altered = useAltered(session, packet);
   const run = useStore(store, (state) => state.info.run);
   const branch = useStore(store, (state) => state.branch);
-  const [told, setTold] = useState<{ readonly packet: PacketId; readonly detail: PacketDetail | null } | null>(null);
+  const [loaded, setLoaded] = useState<{ readonly packet: PacketId; readonly detail: PacketDetail | null } | null>(
+    null,
+  );
   useEffect(() => {
     let wanted = true;
     // A crash of the worker is reported elsewhere.
     void simulator
       .packet(run, branch, packet, altered)
       .catch(() => null)
-      .then((detail) => wanted && setTold({ packet, detail }));
+      .then((detail) => wanted && setLoaded({ packet, detail }));
     return () => {
       wanted = false;
     };
   }, [simulator, run, branch, packet, altered]);
-  return told?.packet === packet ? told.detail : null;
+  return loaded?.packet === packet ? loaded.detail : null;
 }
 
 /** A packet's bytes beside their decoded fields, layer by layer. Hovering over one highlights the other. */

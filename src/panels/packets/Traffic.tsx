@@ -275,7 +275,7 @@ function moveFocus(event: KeyboardEvent<HTMLButtonElement>): void {
   buttons[buttons.indexOf(event.currentTarget) + (event.key === 'ArrowDown' ? 1 : -1)]?.focus();
 }
 
-/** A packet's summary and its fate. */
+/** A packet's summary and its outcome. */
 function Says({
   row: { message, process, lost, changed, damaged },
   state,

@@ -5,7 +5,7 @@ import type { Session } from '../../run/state/types.ts';
 import { useWhileComputed } from '../../run/state/useWhileComputed.ts';
 import { fieldsOf } from './columns.ts';
 
-type Told = { readonly list: PacketList | null; readonly problem: Problem | null };
+type Loaded = { readonly list: PacketList | null; readonly problem: Problem | null };
 
 /** Debounce time of the filter, since each query scans all packets (ms). */
 const PAUSE = 150;
@@ -17,17 +17,17 @@ function useWhenPaused(typed: string): string {
 }
 
 /** The packets that match a filter, from row `first` on. An invalid filter keeps the last list. */
-export function useTraffic(session: Session, typed: string, first: number, columns: readonly string[]): Told {
+export function useTraffic(session: Session, typed: string, first: number, columns: readonly string[]): Loaded {
   const { simulator, store } = session;
   const filter = useWhenPaused(typed);
   const fields = fieldsOf(columns).join(' ');
-  const [told, setTold] = useState<Told>({ list: null, problem: null });
+  const [loaded, setLoaded] = useState<Loaded>({ list: null, problem: null });
   const ask = useCallback(
     async (run: RunId, branch: BranchId) => {
       const result = await simulator.packets(run, branch, filter, first, fields === '' ? [] : fields.split(' '));
       return () => {
-        if (!result.ok) return setTold((before) => ({ ...before, problem: result.problem }));
-        setTold({ list: result.value, problem: null });
+        if (!result.ok) return setLoaded((before) => ({ ...before, problem: result.problem }));
+        setLoaded({ list: result.value, problem: null });
         const { filter: now } = store.getState();
         if (now?.text === filter) {
           store.setState({ filter: { text: filter, packets: result.value.packets && new Set(result.value.packets) } });
@@ -37,5 +37,5 @@ export function useTraffic(session: Session, typed: string, first: number, colum
     [simulator, store, filter, first, fields],
   );
   useWhileComputed(session, ask);
-  return filter === typed ? told : { ...told, problem: null };
+  return filter === typed ? loaded : { ...loaded, problem: null };
 }

@@ -13,10 +13,10 @@ const signs: Words = {
   '<=': 'at-most',
 };
 const ends: Words = { 'ip.src': 'from', 'ip.dst': 'to', 'ip.addr': 'either' };
-const fates: Words = { 'frame.lost': 'lost', '!frame.lost': 'arrives' };
+const outcomes: Words = { 'frame.lost': 'lost', '!frame.lost': 'arrives' };
 
 function conditionOf(condition: string, addresses: readonly Completion[], text: Translate): string | null {
-  if (Object.hasOwn(fates, condition)) return text(`packets.words.${fates[condition]!}`);
+  if (Object.hasOwn(outcomes, condition)) return text(`packets.words.${outcomes[condition]!}`);
   const [, name = '', sign = '', value = ''] =
     /^(\w+\.[\w.]+)\s*([=!<>]=|[<>])\s*([\w./:-]+|"[^"]*")$/.exec(condition) ?? [];
   if (name === '') return null;

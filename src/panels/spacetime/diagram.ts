@@ -81,7 +81,7 @@ export class Diagram implements KeyHandlers {
     this.#lifelines.draw(view.plan, (node) => this.#words.of(nodes.get(node)!), this.#followed);
     this.tips.draw(view);
     this.root.dataset['playhead'] = toPlace(view.plan, valueOf(view.kind, frame.playhead)).toFixed(1);
-    tellRail(this.session, view);
+    publishSpan(this.session, view);
   }
 
   /** Updates the names and the font to the page's language. */
@@ -180,7 +180,7 @@ export class Diagram implements KeyHandlers {
 }
 
 /** Publishes the visible span, which the rail marks with brackets. */
-function tellRail(session: Session, { kind, plan: { span } }: View): void {
+function publishSpan(session: Session, { kind, plan: { span } }: View): void {
   const window = drawerWindow(session);
   const { shown } = window.getState();
   if (shown?.kind === kind && shown.span.start === span.start && shown.span.end === span.end) return;

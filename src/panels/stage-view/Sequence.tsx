@@ -43,7 +43,7 @@ function useItems(session: Session, chunk: EventChunk | null): readonly Item[] {
 }
 
 /** A run's key steps, while the page is at one. The original run beside a change has a story of its own. */
-function useToldSteps(session: Session): readonly KeyStep[] | undefined {
+function useShownSteps(session: Session): readonly KeyStep[] | undefined {
   const runs = useRuns(session);
   const letter = runs.find((run) => run.session === session)?.letter;
   const { store } = letter ? session : runs[0]!.session;
@@ -65,7 +65,7 @@ export function Sequence({ session, view, width, height }: StageViewProps): Reac
   const frame = useFrame(session, INTERVAL);
   const event = frame?.playhead.event ?? -1;
   const lit = useStore(session.store, ({ litStep }) => litStep);
-  const ownSteps = useToldSteps(session);
+  const ownSteps = useShownSteps(session);
   const all = frame?.nodes.map(({ spec }) => spec.id) ?? [];
   const ofStep = all.filter((node) => lit?.nodes.includes(node));
   const nodes = chooseLifelines(view.nodes ?? all, ofStep, (width - TIMES) / LIFELINE);

@@ -51,8 +51,8 @@ export function StageView({ session, stageHeight }: Props): ReactNode {
 }
 
 /** Whether the user follows a request, or has made an unsuggested action in a scenario that names no view. */
-function showsUsersSubject({ tellsOwnAction, followedUnit, info }: SessionState): boolean {
-  return followedUnit !== undefined || (tellsOwnAction === true && !info.scenario.view);
+function showsUsersSubject({ isAboutOwnAction, followedUnit, info }: SessionState): boolean {
+  return followedUnit !== undefined || (isAboutOwnAction === true && !info.scenario.view);
 }
 
 /** The lesson's view, or the followed request's, or the scenario's: unmarked if the user has chosen another subject. */

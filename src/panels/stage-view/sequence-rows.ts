@@ -154,13 +154,13 @@ const RARE_MAX = 3;
  * At most `room` rows, the newest. Of a story that does not fit, the rows that it tells come first, and routine is left
  * out.
  */
-export function chooseRows(items: readonly Item[], room: number, isTold?: (item: Item) => boolean): SequenceRow[] {
+export function chooseRows(items: readonly Item[], room: number, isInSteps?: (item: Item) => boolean): SequenceRow[] {
   const rows = groupItems(items);
   const keyOf = ({ from, to, label }: Item): string => `${from} ${to} ${label}`;
   const counts = new Map<string, number>();
   for (const key of items.map(keyOf)) counts.set(key, (counts.get(key) ?? 0) + 1);
   const rankOf = (row: readonly Item[]): number => {
-    if (!isTold || rows.length <= room || row.some((item) => isTold(item) || item.look === 'byhand')) return 2;
+    if (!isInSteps || rows.length <= room || row.some((item) => isInSteps(item) || item.look === 'byhand')) return 2;
     return Number(row.some((item) => counts.get(keyOf(item))! <= RARE_MAX));
   };
   const ranked = rows
@@ -176,10 +176,10 @@ export function chooseLines(
   items: readonly Item[],
   nodes: readonly NodeId[],
   room: number,
-  isTold?: (item: Item) => boolean,
+  isInSteps?: (item: Item) => boolean,
 ) {
   for (let count = room; ; count--) {
-    const lines = chooseRows(items, count, isTold).flatMap((whole) =>
+    const lines = chooseRows(items, count, isInSteps).flatMap((whole) =>
       splitRow(whole.items, nodes).map((row, at) => ({ row, begins: at === 0 ? whole : null })),
     );
     if (lines.length <= room || count === 1) return lines;

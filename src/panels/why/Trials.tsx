@@ -82,7 +82,7 @@ function nameOfChange(session: Session, change: Change, text: Translate): string
 
 /** @returns null until all trials have been simulated */
 function useTrials({ simulator, store }: Session, loss: Violation, cause: number | null): readonly Trial[] | null {
-  const [told, setTold] = useState<{ readonly loss: Violation; readonly trials: readonly Trial[] } | null>(null);
+  const [loaded, setLoaded] = useState<{ readonly loss: Violation; readonly trials: readonly Trial[] } | null>(null);
   const run = useStore(store, (state) => state.info.run);
   const branch = useStore(store, (state) => state.branch);
   useEffect(() => {
@@ -90,7 +90,7 @@ function useTrials({ simulator, store }: Session, loss: Violation, cause: number
     // A crash of the worker is reported elsewhere.
     void simulator.trials(run, branch, loss, cause).then(
       (trials) => {
-        if (wanted && trials) setTold({ loss, trials });
+        if (wanted && trials) setLoaded({ loss, trials });
       },
       () => undefined,
     );
@@ -98,5 +98,5 @@ function useTrials({ simulator, store }: Session, loss: Violation, cause: number
       wanted = false;
     };
   }, [simulator, run, branch, loss, cause]);
-  return told?.loss === loss ? told.trials : null;
+  return loaded?.loss === loss ? loaded.trials : null;
 }

@@ -98,7 +98,7 @@ export class Playback {
     this.steps.stopSearching();
     this.direction = 1;
     this.played = { at: this.options.clock.now(), pace: null, rest: 0 };
-    this.tell({ playing: true, staysPaused: false });
+    this.notify({ playing: true, staysPaused: false });
     this.wake();
   }
 
@@ -106,8 +106,8 @@ export class Playback {
     this.driver?.interrupt();
     this.played = null;
     this.starved = false;
-    if (this.playing) this.tell({ playing: false, staysPaused });
-    this.tellIdle();
+    if (this.playing) this.notify({ playing: false, staysPaused });
+    this.publishIdle();
   }
 
   /** Moves one run a step forward or back, or to a node's next event. The other runs move to the same time. */
@@ -115,7 +115,7 @@ export class Playback {
     this.beginStep(direction);
     if (node === undefined) this.steps.step(run, direction);
     else this.steps.stepTo(run, node, direction);
-    this.tellIdle();
+    this.publishIdle();
   }
 
   /** Animates a run to a later playhead in `duration` ms. The other runs move to the same time. */
@@ -143,7 +143,7 @@ export class Playback {
   drive(): void {
     this.finishGlide();
     this.wake();
-    this.tellIdle();
+    this.publishIdle();
   }
 
   /** The driver's own `goTo`. */
@@ -170,12 +170,12 @@ export class Playback {
   /** Keeps the sessions' `idle` flag false until `work` has settled. */
   async during<Value>(work: Promise<Value>): Promise<Value> {
     this.awaited++;
-    this.tellIdle();
+    this.publishIdle();
     try {
       return await work;
     } finally {
       this.awaited--;
-      this.tellIdle();
+      this.publishIdle();
     }
   }
 
@@ -193,13 +193,13 @@ export class Playback {
   arrived(): Promise<void> {
     return new Promise((resolve) => {
       this.arrivals.push(resolve);
-      this.tellArrived();
+      this.notifyArrived();
     });
   }
 
-  private tellArrived(): void {
+  private notifyArrived(): void {
     if (this.target === null && this.runs.every((run) => run.branch !== null)) {
-      for (const tell of this.arrivals.splice(0)) tell();
+      for (const notify of this.arrivals.splice(0)) notify();
     }
   }
 
@@ -208,7 +208,7 @@ export class Playback {
     this.steps.goOnSearching();
     if (this.target) return this.arrive();
     for (const run of this.runs) if (run.branch !== null) this.show(run, run.branch, run.playhead);
-    this.tellIdle();
+    this.publishIdle();
   }
 
   private show(run: Screen, branch: BranchId, playhead: Playhead): void {
@@ -224,7 +224,9 @@ export class Playback {
     return this.runs[0]?.store.getState().playing ?? false;
   }
 
-  private tell(state: { readonly playing: boolean; readonly staysPaused: boolean } | { readonly idle: boolean }): void {
+  private notify(
+    state: { readonly playing: boolean; readonly staysPaused: boolean } | { readonly idle: boolean },
+  ): void {
     for (const { store } of this.runs) store.setState(state);
   }
 
@@ -237,7 +239,7 @@ export class Playback {
       for (const { run, branch, playhead } of arrivals) this.show(run, branch, playhead);
       this.steps.payOwed();
     }
-    this.tellIdle();
+    this.publishIdle();
   }
 
   private beginStep(direction: 1 | -1): void {
@@ -261,7 +263,7 @@ export class Playback {
       this.glide = this.runs.map((run, at) => ({ from: run.playhead, to: to[at]!, began, duration }));
       this.wake();
     }
-    this.tellIdle();
+    this.publishIdle();
   }
 
   private showAll(playheads: readonly Playhead[]): void {
@@ -286,7 +288,7 @@ export class Playback {
     if (this.glide) this.moveGlide(this.glide, now);
     for (const run of this.runs) run.draw();
     for (const work of due) if (this.due.delete(work)) work();
-    this.tellIdle();
+    this.publishIdle();
     if (this.played || this.glide || this.driver?.isMoving) this.wake();
   };
 
@@ -306,11 +308,11 @@ export class Playback {
     if (advanced.halt === 'stopped') this.pause({ staysPaused: false });
   }
 
-  private tellIdle(): void {
-    this.tellArrived();
+  private publishIdle(): void {
+    this.notifyArrived();
     const waits = this.target !== null || this.awaited > 0 || this.starved || this.steps.isSearching;
     const still = !waits && (this.playing || (this.glide === null && !this.driver?.isMoving));
     const idle = still && this.runs.every((run) => run.isSettled(this.playing));
-    if (this.runs.some(({ store }) => store.getState().idle !== idle)) this.tell({ idle });
+    if (this.runs.some(({ store }) => store.getState().idle !== idle)) this.notify({ idle });
   }
 }

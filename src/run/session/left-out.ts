@@ -5,7 +5,7 @@ import { sessionNames } from '../state/session-names.ts';
 import type { Session } from '../state/types.ts';
 
 /** Only the focused run's problem is shown, so the other run's reason moves there. */
-export function tellLeftOut(
+export function reportLeftOut(
   leftOut: readonly Intervention[],
   run: Session,
   runs: readonly Session[],

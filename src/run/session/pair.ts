@@ -305,8 +305,8 @@ export class Pair {
     const nodes = this.spared.filter((node) => !alreadyTold.includes(node));
     if (nodes.length > 0) focused.store.setState({ problem: { key: 'members.spared', args: { nodes } } });
     if (leftOut.length === 0) return;
-    const { tellLeftOut } = await importWithRetry(() => import('./left-out.ts'));
-    tellLeftOut(leftOut, run, this.runs, focused);
+    const { reportLeftOut } = await importWithRetry(() => import('./left-out.ts'));
+    reportLeftOut(leftOut, run, this.runs, focused);
   }
 
   /**

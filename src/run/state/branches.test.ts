@@ -9,9 +9,9 @@ import { chunkOf, type Tape, makeTape, drawsFrom } from '../testing/tapes.ts';
 const opening = makeTape(2, 0, drawsFrom(1)).opening;
 
 /** A tape on which, in this order, timers (`t`) and interventions (`i`) happen at these times. */
-function tapeOf(...happenings: readonly (readonly ['t' | 'i', number])[]): Tape {
+function tapeOf(...script: readonly (readonly ['t' | 'i', number])[]): Tape {
   const counts = new Map<number, { done: number; order: number }>();
-  const events = happenings.map(([kind, time], event): TapeEvent => {
+  const events = script.map(([kind, time], event): TapeEvent => {
     const count = counts.get(time) ?? { done: 0, order: 0 };
     const common = { event, time, cause: null, node: null, process: null, effects: [] };
     if (kind === 't') {

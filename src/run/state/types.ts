@@ -218,7 +218,7 @@ type QuestionState = {
   /** What the stage shows of the followed unit. */
   readonly followedUnit?: Pick<Followed, 'view' | 'spans' | 'answerAt' | 'sentBy'> | undefined;
   /** The steps and the answer are about an action that the scenario has not suggested. */
-  readonly tellsOwnAction?: boolean;
+  readonly isAboutOwnAction?: boolean;
   /** The written answer whose figures the strip follows, and which of its two runs this one is. */
   readonly answered?: { readonly answer: BranchAnswer; readonly side: 'without' | 'with' } | undefined;
 };

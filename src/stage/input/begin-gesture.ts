@@ -36,11 +36,11 @@ export function beginGesture(context: StageContext, thing: Hit, at: Point, press
 /** Wraps a lazily loaded gesture: input that arrives before the module is replayed in order. */
 function whenLoaded(begin: (tools: typeof Tools) => Gesture): Gesture {
   const gesture = importWithRetry(() => import('./tools.ts')).then(begin);
-  const tell = (what: (does: Gesture) => void): void => void gesture.then(what);
+  const forward = (what: (does: Gesture) => void): void => void gesture.then(what);
   return {
-    move: (at) => tell((does) => does.move(at)),
-    end: (at, moved) => tell((does) => does.end(at, moved)),
-    cancel: () => tell((does) => does.cancel()),
+    move: (at) => forward((does) => does.move(at)),
+    end: (at, moved) => forward((does) => does.end(at, moved)),
+    cancel: () => forward((does) => does.cancel()),
   };
 }
 

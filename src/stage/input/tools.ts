@@ -75,7 +75,7 @@ export function drawPen(context: StageContext, thing: Hit, at: Point, finger: bo
         }),
       );
       const count = crossed.size;
-      tellStroke(context, stroke, [...crossed.keys()]);
+      publishStroke(context, stroke, [...crossed.keys()]);
       over.tip(
         to,
         count === 0 ? translate('stage.pen.none') : translate('stage.pen.cuts', { count }),
@@ -93,7 +93,7 @@ export function drawPen(context: StageContext, thing: Hit, at: Point, finger: bo
 }
 
 /** Publishes the stroke's links and sides for display as text, if they have changed. */
-function tellStroke(context: StageContext, stroke: readonly Point[], links: readonly LinkId[]): void {
+function publishStroke(context: StageContext, stroke: readonly Point[], links: readonly LinkId[]): void {
   const { session } = context;
   const nodes = context
     .scene()

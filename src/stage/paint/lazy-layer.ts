@@ -30,9 +30,9 @@ export class LazyLayer {
   draw(scene: Scene, frame: Frame, size: Size): LayerLabels | void {
     const { nodes: before, holds } = this;
     this.nodes = frame.nodes;
-    const hasNews = (node: NodeAt, at: number): boolean =>
+    const hasChanged = (node: NodeAt, at: number): boolean =>
       node !== before[at] && node.processes.some(({ view }) => holds?.(view, node.spec));
-    if (!this.wanted && holds && frame.nodes.some(hasNews)) this.want();
+    if (!this.wanted && holds && frame.nodes.some(hasChanged)) this.want();
     return this.layer?.draw(scene, frame, size);
   }
 

@@ -8,7 +8,7 @@ import type { Frame, NodeAt } from '../../run/state/types.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** The least clock drift that is shown (ppm). Any real clock has a smaller one. */
-const DRIFT_TOLD = 10_000;
+const SHOWN_DRIFT_MIN = 10_000;
 
 /** A node's status in a few words; empty where the node has none. */
 export function statusOf({ paused, clock, processes }: NodeAt, names: DisplayNames): string {
@@ -20,7 +20,8 @@ export function statusOf({ paused, clock, processes }: NodeAt, names: DisplayNam
 
 /** How a clock is wrong; empty for one that is about right. */
 export function clockText({ drift, offset }: ClockError = { drift: 0, offset: 0 }): string {
-  if (Math.abs(drift) >= DRIFT_TOLD) return translate('stage.node.clock', { speed: formatPercent(1 + drift / 1e6) });
+  if (Math.abs(drift) >= SHOWN_DRIFT_MIN)
+    return translate('stage.node.clock', { speed: formatPercent(1 + drift / 1e6) });
   if (offset === 0) return '';
   return translate('stage.node.offset', { offset: (offset > 0 ? '+' : '−') + formatDuration(Math.abs(offset)) });
 }

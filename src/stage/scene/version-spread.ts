@@ -11,14 +11,14 @@ type Tally = {
   readonly holders: Map<number, number>;
   readonly tellingHolders: Map<number, number>;
   newest: number;
-  isNews: boolean;
+  isSpreading: boolean;
 };
 
 /** The versions that one process of a node knows. If `telling`, the list is complete. */
-type Told = { readonly knows: readonly Version[]; readonly telling: boolean };
+type Known = { readonly knows: readonly Version[]; readonly telling: boolean };
 
 /**
- * Tracks which nodes are up to date. An item (an LSA, a rumour) is news while some running node demonstrably lacks its
+ * Tracks which nodes are up to date. An item (an LSA, a rumour) is spreading while some running node demonstrably lacks its
  * newest version: the node lists an older one, or its list has room and omits the item. Updates are incremental,
  * because 754 routers × 64 versions are too many to read in each frame.
  */
@@ -38,7 +38,7 @@ export class VersionSpread {
       for (const [process, spread] of this.spreads) {
         // A crashed node has no view, and so no versions.
         const view = node.up ? node.processes.find((each) => each.process === process)?.view : undefined;
-        if (spread.tell(node.spec.id, view)) changed = true;
+        if (spread.update(node.spec.id, view)) changed = true;
       }
     }
     if (this.seen.size !== nodes.length && this.forgetRemoved(nodes)) changed = true;
@@ -52,7 +52,7 @@ export class VersionSpread {
     const removed = [...this.seen.keys()].filter((id) => !present.has(id));
     for (const id of removed) {
       this.seen.delete(id);
-      for (const spread of this.spreads.values()) spread.tell(id, undefined);
+      for (const spread of this.spreads.values()) spread.update(id, undefined);
     }
     return removed.length > 0;
   }
@@ -92,13 +92,13 @@ export class VersionSpread {
 
 /** The spread of versions within one process. */
 class Spread {
-  private readonly told = new Map<NodeId, Told>();
+  private readonly known = new Map<NodeId, Known>();
   private readonly tallies = new Map<string, Tally>();
   private telling = 0;
-  private someNews = false;
+  private someSpreading = false;
 
   get size(): number {
-    return this.told.size;
+    return this.known.size;
   }
 
   get holdsAnything(): boolean {
@@ -107,13 +107,13 @@ class Spread {
   }
 
   /** @returns whether the node's versions have changed */
-  tell(node: NodeId, view: View | undefined): boolean {
+  update(node: NodeId, view: View | undefined): boolean {
     const knows = view?.knows;
-    const before = this.told.get(node);
+    const before = this.known.get(node);
     if (before?.knows === knows) return false;
     const after = knows && { knows, telling: knows.length < KNOWN_MAX && view.knowsMore !== true };
-    if (after) this.told.set(node, after);
-    else this.told.delete(node);
+    if (after) this.known.set(node, after);
+    else this.known.delete(node);
     if (before && after && before.telling === after.telling) {
       // A new chunk has new objects with the same content.
       if (isSame(before.knows, after.knows)) return false;
@@ -136,7 +136,7 @@ class Spread {
       if (except?.has(item)) continue;
       let tally = this.tallies.get(item);
       if (!tally) {
-        tally = { holders: new Map(), tellingHolders: new Map(), newest: version, isNews: false };
+        tally = { holders: new Map(), tellingHolders: new Map(), newest: version, isSpreading: false };
         this.tallies.set(item, tally);
       }
       add(tally.holders, version, by);
@@ -146,24 +146,24 @@ class Spread {
     }
   }
 
-  /** Determines which items are news now. */
+  /** Determines which items are spreading now. */
   judge(): void {
-    this.someNews = false;
+    this.someSpreading = false;
     for (const tally of this.tallies.values()) {
-      tally.isNews =
+      tally.isSpreading =
         tally.holders.size > 1 ||
         (tally.holders.size > 0 && (tally.tellingHolders.get(tally.newest) ?? 0) < this.telling);
-      this.someNews ||= tally.isNews;
+      this.someSpreading ||= tally.isSpreading;
     }
   }
 
   isFresh(node: NodeId): boolean {
-    const knows = this.someNews ? this.told.get(node)?.knows : undefined;
-    // The most recently learnt item is the most likely to be news.
+    const knows = this.someSpreading ? this.known.get(node)?.knows : undefined;
+    // The most recently learnt item is the most likely to be spreading.
     return (
       knows?.findLast(([item, version]) => {
         const tally = this.tallies.get(item);
-        return tally !== undefined && tally.isNews && version === tally.newest;
+        return tally !== undefined && tally.isSpreading && version === tally.newest;
       }) !== undefined
     );
   }
@@ -173,7 +173,7 @@ class Spread {
     let items = 0;
     for (const tally of this.tallies.values()) if (tally.holders.size > 0) items += 1;
     let agree = 0;
-    for (const { knows, telling } of this.told.values()) {
+    for (const { knows, telling } of this.known.values()) {
       const upToDate = knows.every(([item, version]) => this.tallies.get(item)?.newest === version);
       if (upToDate && (!telling || knows.length === items)) agree += 1;
     }

@@ -9,7 +9,7 @@ import { isSameJson } from '../../core/util/canonical.ts';
 import { CALM, outagesSince } from '../../core/model/work/recovery.ts';
 import { listChangedFigures } from './changed-figures.ts';
 import { describeDifferences } from './differences.ts';
-import { tellResults } from './result.ts';
+import { describeResults } from './result.ts';
 import { outlastDeadline, outlastDetection, outlastFailover, runBoth, type TwoRuns } from './two-runs.ts';
 import { judgeWritten, wantedBy, type JudgedResult } from './written.ts';
 
@@ -71,10 +71,10 @@ function hasOutage({ with: changed, from, until }: TwoRuns): boolean {
   return outages.some((outage) => outage.from >= from || (outage.to ?? until) > until - CALM);
 }
 
-/** @returns longer runs if the protocol's timers bring news, or else null */
+/** @returns longer runs if the protocol's timers bring a difference, or else null */
 function* outlastTimers(runs: TwoRuns): Pausable<TwoRuns | null> {
-  const results = tellResults(runs);
-  const hasOtherResults = (longer: TwoRuns): boolean => !isSameJson(results, tellResults(longer));
+  const results = describeResults(runs);
+  const hasOtherResults = (longer: TwoRuns): boolean => !isSameJson(results, describeResults(longer));
   if (hasOutage(runs)) return yield* outlastFailover(runs, hasOtherResults);
   const longer = yield* outlastDetection(runs);
   return hasOutage(longer) || hasOtherResults(longer) ? longer : null;

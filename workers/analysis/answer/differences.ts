@@ -21,7 +21,7 @@ import { findEffect, isNotable } from '../runs/effect/effect.ts';
 import { formatDelay, nameUnit } from '../runs/effect/words.ts';
 import { listFailedChecks } from '../runs/recorder.ts';
 import { listPartsHit } from './parting.ts';
-import { stateAbout, tellFixedServer, tellLostLeaders, tellResults, tellSender } from './result.ts';
+import { stateAbout, describeFixedServer, describeLostLeaders, describeResults, describeSender } from './result.ts';
 import type { RunWatch } from './run-watch.ts';
 import { listRows } from './table.ts';
 import { readWork, type TwoRuns } from './two-runs.ts';
@@ -127,14 +127,18 @@ export function describeDifferences(runs: TwoRuns): Pick<RunDifference, 'sentenc
   // Nodes that seek agreement have a result without any work. Other results would seem to have been tried.
   const { agreement } = runs.with.report(runs.until).headline;
   const hitsSeveral = listPartsHit(runs.without.kernel.setup, runs.with.kernel.setup).length > 0;
-  const results = tellResults(runs, !agreement && (counts.length > 0 || isIdle));
+  const results = describeResults(runs, !agreement && (counts.length > 0 || isIdle));
   // Before the counts, one part's result or one row of the table would be taken for the whole outcome.
   const isResult = ({ counter }: Statement): boolean =>
     counts.length === 0 || !(hitsSeveral || figures.some(({ name }) => name === counter));
   const sentences = [
     describeChecks(effect, runs),
     results.filter(isResult),
-    stateAbout('result', [tellLostLeaders(runs), isChanged ? tellFixedServer(runs) : null, tellSender(runs)]),
+    stateAbout('result', [
+      describeLostLeaders(runs),
+      isChanged ? describeFixedServer(runs) : null,
+      describeSender(runs),
+    ]),
     stateAbout('condition', describeConditions(runs, hitsSeveral)),
     isChanged || (isIdle && agreement) ? work : stateAbout('work', describeSameWork(findings)),
     stateAbout('work', describeOutage(runs)),

@@ -11,7 +11,7 @@ import { lookUp } from '../../core/util/names.ts';
 import { tableKeys } from '../../core/util/table.ts';
 import { isAboutRouting, listStreams } from '../paths.ts';
 import { isNotable } from '../runs/effect/effect.ts';
-import { tellRoutes } from './routes.ts';
+import { describeRoutes } from './routes.ts';
 import { readAgreement, type RunWatch } from './run-watch.ts';
 import type { TwoRuns } from './two-runs.ts';
 
@@ -56,7 +56,7 @@ function findNewMember({ without, with: { kernel } }: TwoRuns): string | undefin
 }
 
 /** What has become of a consumer or a router that only the changed run has. */
-function tellNewMember(runs: TwoRuns): AnswerSentence | null {
+function describeNewMember(runs: TwoRuns): AnswerSentence | null {
   const { kernel, handled } = runs.with;
   const { world, worldView } = kernel;
   const node = findNewMember(runs);
@@ -74,7 +74,7 @@ function tellNewMember(runs: TwoRuns): AnswerSentence | null {
 }
 
 /** The consumer that handles what another one no longer does. */
-function tellTakeover({ without, with: changed }: TwoRuns): AnswerSentence | null {
+function describeTakeover({ without, with: changed }: TwoRuns): AnswerSentence | null {
   const shifts = [...new Set([...without.handled.keys(), ...changed.handled.keys()])]
     .map((node) => ({ node, now: changed.handled.get(node) ?? 0, before: without.handled.get(node) ?? 0 }))
     .filter(({ now, before }) => isNotable(now, before));
@@ -96,7 +96,7 @@ function listSenders({ world, folds }: Kernel): string[] {
 }
 
 /** Names a client or producer that is stopped in only one run, if the amount of work differs. */
-export function tellSender({ without, with: changed, until }: TwoRuns): AnswerSentence | null {
+export function describeSender({ without, with: changed, until }: TwoRuns): AnswerSentence | null {
   if (without.workSince(until).offered === changed.workSince(until).offered) return null;
   const isStopped = ({ worldView }: Kernel, id: string): boolean =>
     worldView.nodes.includes(id) && (!worldView.isUp(id) || worldView.isPaused(id));
@@ -110,7 +110,7 @@ export function tellSender({ without, with: changed, until }: TwoRuns): AnswerSe
 }
 
 /** Says so if writes fail or hang while the scenario sends them all to servers that do not lead. */
-export function tellFixedServer({ with: changed, until }: TwoRuns): AnswerSentence | null {
+export function describeFixedServer({ with: changed, until }: TwoRuns): AnswerSentence | null {
   const { agreement, overdue } = changed.report(until).headline;
   if (overdue + changed.workSince(until).failed <= 0) return null;
   const { setup, folds } = changed.kernel;
@@ -121,7 +121,7 @@ export function tellFixedServer({ with: changed, until }: TwoRuns): AnswerSenten
 }
 
 /** Counts the losses of the leader, if there are several: the steps tell one election, and the result only the last. */
-export function tellLostLeaders({ without, with: changed }: TwoRuns): AnswerSentence | null {
+export function describeLostLeaders({ without, with: changed }: TwoRuns): AnswerSentence | null {
   const lossesOf = (run: RunWatch) => (readAgreement(run.kernel)?.losses ?? 0) - (run.agreementBefore?.losses ?? 0);
   const args = { count: lossesOf(changed), before: lossesOf(without) };
   const isUnsteady = readAgreement(changed.kernel)?.on === 'leader' && Math.max(args.count, args.before) > 1;
@@ -141,18 +141,18 @@ function listResults(changed: Kernel, unchanged: Kernel, until: Nanoseconds) {
 
 /**
  * The results that have changed, or else the unchanged one of the highest protocol, which is said to be unchanged.
- * @param onlyNews leaves an unchanged result out, where it would be taken for this change's doing
+ * @param onlyChanged leaves an unchanged result out, where it would be taken for this change's doing
  */
-export function tellResults(runs: TwoRuns, onlyNews = false): Statement[] {
+export function describeResults(runs: TwoRuns, onlyChanged = false): Statement[] {
   const results = listResults(runs.with.kernel, runs.without.kernel, runs.until);
-  const news = results.flatMap(({ sentence, isUnchanged }) => (sentence && !isUnchanged ? sentence : []));
-  const member = tellNewMember(runs) ?? (news.length === 0 && tellTakeover(runs));
-  if (member) news.unshift(member);
-  if (news.length > 0) return stateAbout('result', news.slice(0, RESULTS_SHOWN));
+  const differences = results.flatMap(({ sentence, isUnchanged }) => (sentence && !isUnchanged ? sentence : []));
+  const member = describeNewMember(runs) ?? (differences.length === 0 && describeTakeover(runs));
+  if (member) differences.unshift(member);
+  if (differences.length > 0) return stateAbout('result', differences.slice(0, RESULTS_SHOWN));
   const node = findNewMember(runs);
   if (node) return [{ key: 'answer.joined', args: { node }, about: 'result' }];
   const unchanged = results[0]?.sentence;
-  if (!unchanged) return stateAbout('result', tellRoutes(runs));
-  if (onlyNews) return [];
+  if (!unchanged) return stateAbout('result', describeRoutes(runs));
+  if (onlyChanged) return [];
   return stateAbout('unchanged', [unchanged, unchanged.comparesRuns ? null : { key: 'answer.unchanged', args: {} }]);
 }

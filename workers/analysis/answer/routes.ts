@@ -52,7 +52,7 @@ function findChanged(routes: readonly Route[]): Route | undefined {
   );
 }
 
-function tellRoute({ from, to, before, now, costBefore, costNow }: Route): AnswerSentence {
+function describeRoute({ from, to, before, now, costBefore, costNow }: Route): AnswerSentence {
   if (!now) return { key: 'answer.route.none', args: { from, to } };
   if (!before) return { key: 'answer.route.back', args: { from, to } };
   if (isSamePath(before, now)) return { key: 'answer.distance', args: { from, to, before: costBefore, now: costNow } };
@@ -63,25 +63,28 @@ function tellRoute({ from, to, before, now, costBefore, costNow }: Route): Answe
 }
 
 /** Tells one changed route, if possible one that the stage draws: the traffic's, or one to the scenario's destination. */
-function tellChangedRoutes(runs: TwoRuns): AnswerSentence[] {
+function describeChangedRoutes(runs: TwoRuns): AnswerSentence[] {
   const { ofTraffic, others } = listRoutes(runs);
   const followed = runs.with.kernel.setup.scenario.processes.map(({ config }) => config['destination']);
   const shown = findChanged([...ofTraffic, ...others.filter(({ to }) => followed.includes(to))]);
-  if (shown) return [tellRoute(shown)];
+  if (shown) return [describeRoute(shown)];
   const other = findChanged(others);
   if (!other) return others.length === 0 ? [] : [{ key: 'answer.route.same', args: {} }];
   // The stage draws only the route of the traffic.
   const kept = ofTraffic.filter(({ now }) => now).slice(0, 1);
-  return [...kept.map(({ from, to }) => ({ key: 'answer.route.kept', args: { from, to } }) as const), tellRoute(other)];
+  return [
+    ...kept.map(({ from, to }) => ({ key: 'answer.route.kept', args: { from, to } }) as const),
+    describeRoute(other),
+  ];
 }
 
 /** In a run about routing: its changed route, and a newly frozen router, which goes on forwarding. */
-export function tellRoutes(runs: TwoRuns): AnswerSentence[] {
+export function describeRoutes(runs: TwoRuns): AnswerSentence[] {
   const { kernel } = runs.with;
   if (!isAboutRouting(kernel)) return [];
-  const told = tellChangedRoutes(runs);
+  const sentences = describeChangedRoutes(runs);
   const { worldView } = kernel;
   const frozen = worldView.nodes.filter((id) => worldView.isPaused(id) && isRouter(kernel, id));
   const node = frozen.find((id) => !runs.without.kernel.worldView.isPaused(id));
-  return node ? [...told, { key: 'answer.route.frozen', args: { node } }] : told;
+  return node ? [...sentences, { key: 'answer.route.frozen', args: { node } }] : sentences;
 }

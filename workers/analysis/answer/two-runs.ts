@@ -156,10 +156,10 @@ const isInOutage = (run: RunWatch, time: Nanoseconds): boolean => outagesSince(r
 
 /**
  * Waits for the protocol's own timeouts.
- * @param hasNews decides where both runs have an outage that goes on, which says nothing about the change
+ * @param hasDifference decides where both runs have an outage that goes on, which says nothing about the change
  * @returns the longer runs if either ends an outage, or else null
  */
-export function* outlastFailover(runs: TwoRuns, hasNews: (longer: TwoRuns) => boolean): Pausable<TwoRuns | null> {
+export function* outlastFailover(runs: TwoRuns, hasDifference: (longer: TwoRuns) => boolean): Pausable<TwoRuns | null> {
   const { kernel } = runs.with;
   // The last second must be clear of the backlog that the outage has left.
   const isDown = (report: WorkReport): boolean =>
@@ -172,5 +172,5 @@ export function* outlastFailover(runs: TwoRuns, hasNews: (longer: TwoRuns) => bo
   const longer = yield* extend(runs, (report, elapsed) => isDown(report) && elapsed < patience);
   const hasEnded =
     !isInOutage(longer.with, longer.until) || (wasDownAnyway && !isInOutage(longer.without, longer.until));
-  return longer.until > runs.until && (hasEnded || (wasDownAnyway && hasNews(longer))) ? longer : null;
+  return longer.until > runs.until && (hasEnded || (wasDownAnyway && hasDifference(longer))) ? longer : null;
 }

@@ -121,11 +121,11 @@ function joinFindings(findings: readonly Finding[]): Finding {
 /** The sentences about the groups that clearly differ and those that are harmed, or else about those that differ at all. */
 export function describeWork(findings: readonly Finding[]): AnswerSentence[] {
   function describe(some: readonly Finding[], choose: (finding: Finding) => (Writer | null)[]) {
-    const told = [...grouped(some, ({ group }) => `${group.unit} ${group.name}`).values()].flatMap((ofGroup) =>
+    const shown = [...grouped(some, ({ group }) => `${group.unit} ${group.name}`).values()].flatMap((ofGroup) =>
       [...new Set(ofGroup.flatMap(choose))].flatMap((write) => (write ? { write, finding: ofGroup[0]! } : [])),
     );
-    return told.flatMap(({ write, finding }) => {
-      const alike = told.flatMap((each) =>
+    return shown.flatMap(({ write, finding }) => {
+      const alike = shown.flatMap((each) =>
         each.write === write && isAlike(each.finding, finding) ? each.finding : [],
       );
       if (alike.length > GROUPS_APART && alike[0] !== finding) return [];

@@ -97,26 +97,26 @@ export function causesOfMissing(facts: Facts, at: number, { node, from, relayed 
 }
 
 /** The maximum number of steps shown. */
-const TOLD_MAX = 8;
+const IMPORTANT_MAX = 8;
 /** An event with a lower weight is skipped. */
 const WEIGHT_MIN = 40;
 
 /** The steps to show: both ends of the chain, and the highest weight among each process's consecutive steps. */
-export function worthTelling(facts: Facts, way: readonly number[]): readonly number[] {
+export function keepImportant(facts: Facts, way: readonly number[]): readonly number[] {
   const steps = way
     .map((event, at) => ({ event, ...facts.actionOf(event), isEnd: at === 0 }))
     .filter(({ weight, isEnd }) => isEnd || weight >= WEIGHT_MIN);
-  const told: (typeof steps)[number][] = [];
+  const kept: (typeof steps)[number][] = [];
   for (const step of steps) {
-    const last = told.at(-1);
+    const last = kept.at(-1);
     const isSame = last !== undefined && step.node !== null && last.node === step.node && last.process === step.process;
     if (isSame && (last.isEnd || last.weight >= step.weight)) continue;
-    if (isSame) told.pop();
-    told.push(step);
+    if (isSame) kept.pop();
+    kept.push(step);
   }
-  const light = told
+  const light = kept
     .slice(1, -1)
     .toSorted((a, b) => a.weight - b.weight)
-    .slice(0, Math.max(0, told.length - TOLD_MAX));
-  return told.filter((step) => !light.includes(step)).map(({ event }) => event);
+    .slice(0, Math.max(0, kept.length - IMPORTANT_MAX));
+  return kept.filter((step) => !light.includes(step)).map(({ event }) => event);
 }

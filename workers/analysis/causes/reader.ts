@@ -8,7 +8,7 @@ import type { PacketId } from '../../core/model/packet.ts';
 import { replayTo } from '../../core/tape/replay.ts';
 import { courseOf } from './latency-breakdown.ts';
 import { Facts } from './facts.ts';
-import { wayBack, causesOfMissing, worthTelling } from './causal-chain.ts';
+import { wayBack, causesOfMissing, keepImportant } from './causal-chain.ts';
 import { eventAt, kernelWithoutFolds } from '../runs/run.ts';
 
 /** How many events later a missing message may still arrive. */
@@ -36,8 +36,8 @@ export class CausesReader {
     const isLate =
       missing !== null && missing.node === this.#facts.actionOf(event).node && this.#facts.follows(event, missing.from);
     return {
-      missing: missing ? yield* this.#told(causesOfMissing(this.#facts, event, missing)) : [],
-      happened: yield* this.#told(back),
+      missing: missing ? yield* this.#important(causesOfMissing(this.#facts, event, missing)) : [],
+      happened: yield* this.#important(back),
       course: isLate ? yield* this.#course(missing.from, event, back) : null,
     };
   }
@@ -52,12 +52,12 @@ export class CausesReader {
     return courseOf(events, way, nameOf);
   }
 
-  *#told(way: readonly number[]): Pausable<readonly Reason[]> {
+  *#important(way: readonly number[]): Pausable<readonly Reason[]> {
     const reasons: Reason[] = [];
-    const told = worthTelling(this.#facts, way);
-    for (const [at, number] of told.entries()) {
+    const important = keepImportant(this.#facts, way);
+    for (const [at, number] of important.entries()) {
       const event = yield* eventAt(this.#tape, number);
-      const via = way.slice(way.indexOf(number) + 1, way.indexOf(told[at + 1] ?? number));
+      const via = way.slice(way.indexOf(number) + 1, way.indexOf(important[at + 1] ?? number));
       if (event) reasons.push({ ...(yield* this.#reason(event)), via });
     }
     return reasons;

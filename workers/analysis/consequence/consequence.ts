@@ -9,7 +9,7 @@ import { joinOutages } from '../../core/model/work/outages.ts';
 import { PAUSE_EVENTS, type Pausable, type Tape } from '../../core/tape/tape.ts';
 import { isAboutRouting } from '../paths.ts';
 import { findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
-import { News } from './news.ts';
+import { NovelEvents } from './novel-events.ts';
 import { RouteFollower } from './rerouting.ts';
 
 /** The user is waiting, so a busy run is followed for at most this many events. */
@@ -21,7 +21,7 @@ const DEADLINES_AWAITED = 3;
 
 type Reading = TimedEvent & { readonly work: WorkReport };
 
-type Observers = { readonly news: News; readonly routes: RouteFollower };
+type Observers = { readonly novel: NovelEvents; readonly routes: RouteFollower };
 
 function readWork(kernel: Kernel): Reading {
   const { world, folds } = kernel;
@@ -49,14 +49,14 @@ function nextFaultTime({ setup }: Kernel, fault: TimedEvent): Nanoseconds {
 }
 
 /** Runs until all has been quiet for a while, another fault comes, or the time or the events are used up. */
-function* follow(kernel: Kernel, fault: TimedEvent, { news, routes }: Observers): Pausable<readonly Reading[]> {
+function* follow(kernel: Kernel, fault: TimedEvent, { novel, routes }: Observers): Pausable<readonly Reading[]> {
   const { world, setup, folds } = kernel;
   const { horizon } = setup.scenario;
   const limit = Math.min(nextFaultTime(kernel, fault) - 1, Math.max(horizon, fault.time + horizon / 2));
   const readings: Reading[] = [];
   let due = fault.time + 1;
   for (let event; world.event - fault.event < EVENTS_MAX && (event = kernel.step(limit));) {
-    routes.see(event, news.see(event));
+    routes.see(event, novel.see(event));
     if (event.event % PAUSE_EVENTS === 0) yield;
     // The work is sampled at most once per instant, and before a long pause.
     if (event.time < due && kernel.nextTime! < 2 * event.time - fault.time) continue;
@@ -67,7 +67,7 @@ function* follow(kernel: Kernel, fault: TimedEvent, { news, routes }: Observers)
     const { overdueAfter, pending } = reading.work.headline;
     const timeToNoticeHanging = pending > 0 ? DEADLINES_AWAITED * (overdueAfter ?? 0) : 0;
     const quietNeeded = Math.max(world.settling, 2 * folds.subject.window, timeToNoticeHanging);
-    const quietFor = event.time - Math.max(news.lastTime, findRecovery(reading.work, fault.time).at);
+    const quietFor = event.time - Math.max(novel.lastTime, findRecovery(reading.work, fault.time).at);
     if (quietFor > quietNeeded && !routes.isBroken) break;
   }
   return [...readings, readWork(kernel)];
@@ -103,11 +103,11 @@ export function* findConsequence(tape: Tape, event: number): Pausable<Consequenc
   const { world, folds } = kernel;
   const fault = { event, time };
   const before = folds.report(world, time)!;
-  const news = new News(tape.setup.registry);
+  const novel = new NovelEvents(tape.setup.registry);
   const routes = new RouteFollower(kernel, nodesAtFault(kernel));
-  const readings = yield* follow(kernel, fault, { news, routes });
+  const readings = yield* follow(kernel, fault, { novel, routes });
   const hasTraffic = folds.subject.unit !== 'packets' && readings.at(-1)!.work.headline.recent.offered > 0;
-  const result = findResult(readings, fault, news.lastTime, hasTraffic ? folds.subject.window : 0);
+  const result = findResult(readings, fault, novel.lastTime, hasTraffic ? folds.subject.window : 0);
   const end = { event: result.event, time: result.time };
   const ended = ({ headline }: WorkReport): number => headline.done + headline.failed;
   const wrong = [...world.violations, ...world.losses].filter((each) => each.event >= event && each.event <= end.event);
@@ -115,7 +115,7 @@ export function* findConsequence(tape: Tape, event: number): Pausable<Consequenc
     fault,
     end,
     isOvertaken: !outageSince(result, time) && nextFaultTime(kernel, fault) < end.time + folds.subject.window,
-    waits: news.waits(time, end.event),
+    waits: novel.waits(time, end.event),
     hasTraffic: ended(result.work) > ended(before),
     rerouting: folds.subject.unit === 'packets' && !isAboutRouting(kernel) ? null : routes.read(end),
     violation: wrong.toSorted((a, b) => a.event - b.event)[0] ?? null,

@@ -58,7 +58,7 @@ export class RouteFollower {
   read(end: TimedEvent): Rerouting | null {
     const stories = this.#routes
       .filter(({ from, to }) => isRouter(this.#kernel, from) && isRouter(this.#kernel, to))
-      .map((route) => tellStory(route, end))
+      .map((route) => summariseRoute(route, end))
       .filter((story) => story.before ?? pathNow(story));
     if (stories.length === 0) return null;
     const own = stories.filter((story) => this.#carriesTraffic(story));
@@ -99,7 +99,7 @@ function findWorst(stories: readonly RouteStory[]): RouteStory | null {
   return changed.toSorted((a, b) => b.lostFor - a.lostFor)[0] ?? null;
 }
 
-function tellStory(route: Followed, end: TimedEvent): RouteStory {
+function summariseRoute(route: Followed, end: TimedEvent): RouteStory {
   const paths = route.paths.filter(({ event }) => event <= end.event);
   const lostFor = paths.reduce((sum, { path, time }, at) => sum + (path ? 0 : (paths[at + 1] ?? end).time - time), 0);
   return { ...route, paths, lostFor };

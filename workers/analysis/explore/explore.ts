@@ -15,12 +15,12 @@ import type { Fixed } from './self.ts';
 import { COMBINATIONS_MAX, System, type Outcome } from './system.ts';
 
 /** One step of a path, with values instead of catalogue numbers. */
-export type Step = Happening & {
+export type Step = Transition & {
   /** The values of `self.random` in this step, if they affected the outcome. */
   readonly draws?: readonly number[];
 };
 
-type Happening =
+type Transition =
   | {
       readonly kind: 'receive' | 'lose' | 'duplicate';
       readonly process: string;

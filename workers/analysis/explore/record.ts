@@ -23,16 +23,16 @@ export function recordWay(scenario: Scenario, registry: Registry, broken: Broken
 }
 
 function recordWithSeed(scenario: Scenario, registry: Registry, { steps, invariant }: Broken): Way | null {
-  const told = replayCounterexample(scenario, registry, steps);
-  if (!told) return null;
-  const run = { scenario: told.scenario, registry };
-  const kernel = kernelOf(run, told.interventions, { seed: scenario.seed });
+  const replay = replayCounterexample(scenario, registry, steps);
+  if (!replay) return null;
+  const run = { scenario: replay.scenario, registry };
+  const kernel = kernelOf(run, replay.interventions, { seed: scenario.seed });
   const { world } = kernel;
   // Checks that need a run's history are skipped in exploration, and one of them may fail earlier on the path.
-  while (world.event < told.events && kernel.step());
+  while (world.event < replay.events && kernel.step());
   const until = world.time + scenario.horizon;
   while (world.violations.length === 0 && kernel.step(until));
   const violation = world.violations.find((each) => each.invariant === invariant) ?? world.violations[0];
   if (!violation) return null;
-  return { recording: recorded(run, scenario.seed, told.interventions, violation), time: violation.time };
+  return { recording: recorded(run, scenario.seed, replay.interventions, violation), time: violation.time };
 }

@@ -11,9 +11,9 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 import { isNamed, REFUSED } from '../../core/model/work/account.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
-import { happeningsOf } from '../key-steps/happenings.ts';
+import { observationsOf } from '../key-steps/observations.ts';
 import { fillIn, namesIn } from '../key-steps/wording.ts';
-import { describeDelay, describeLast, describeRetries, listChecks, type FateReason } from './reasons.ts';
+import { describeDelay, describeLast, describeRetries, listChecks, type OutcomeReason } from './reasons.ts';
 import { facts, verdicts } from './sentences.ts';
 import { findCriticalPath, listSpans } from './spans.ts';
 import { isStep, listSteps, makeStep } from './steps.ts';
@@ -22,13 +22,13 @@ import {
   countsInFigures,
   delayOf,
   findExample,
-  findFate,
+  findOutcome,
   findLostKey,
   findRequestAccount,
   findSent,
   listOpen,
   tracerOf,
-  type Fate,
+  type Outcome,
   type TracedRun,
 } from './units.ts';
 import { wholeTopology } from '../../core/model/members.ts';
@@ -54,7 +54,7 @@ const traceRefusal = (tracer: Tracer): UnitTrace => ({
   carries: () => false,
 });
 
-function startTrail(run: Run, { account, key }: Fate): Trail {
+function startTrail(run: Run, { account, key }: Outcome): Trail {
   const roles = Object.values(run.tracers).flatMap((tracer) => Object.entries(tracer.roles ?? {}));
   const tracer = tracerOf(run, account)!;
   const trace = key === REFUSED ? traceRefusal(tracer) : tracer.trace(key, run.tracers);
@@ -67,17 +67,17 @@ function startTrail(run: Run, { account, key }: Fate): Trail {
 }
 
 /** Replays the unit's lifetime into a trail, and goes on while its trace says that its story is not over. */
-function* readTrail(run: Run, fate: Fate, sent: AddressedIntervention | undefined) {
+function* readTrail(run: Run, outcome: Outcome, sent: AddressedIntervention | undefined) {
   const first = (sent && (yield* run.tape.eventOf(sent.id, run.until))) ?? 0;
-  const isRefused = fate.key === REFUSED;
-  const kernel = yield* kernelBefore(run.tape, fate.since, { folds: 'invariants' });
-  const trail = startTrail(run, fate);
-  yield* replayUntil(kernel, fate.time, (event) => {
-    const isEnd = event.event === fate.event;
+  const isRefused = outcome.key === REFUSED;
+  const kernel = yield* kernelBefore(run.tape, outcome.since, { folds: 'invariants' });
+  const trail = startTrail(run, outcome);
+  yield* replayUntil(kernel, outcome.time, (event) => {
+    const isEnd = event.event === outcome.event;
     if (isEnd || (!isRefused && event.event >= first)) trail.see(event, kernel, isEnd);
     return isEnd;
   });
-  const isOver = (): boolean => !trail.trace.outlastsFate?.();
+  const isOver = (): boolean => !trail.trace.continuesAfterOutcome?.();
   if (isOver()) return { trail, kernel };
   yield* replayUntil(kernel, run.until, (event) => {
     trail.see(event, kernel);
@@ -86,55 +86,59 @@ function* readTrail(run: Run, fate: Fate, sent: AddressedIntervention | undefine
   return { trail, kernel };
 }
 
-function chooseVerdict({ key, how, receivers }: Fate, { trace }: Trail) {
+function chooseVerdict({ key, how, receivers }: Outcome, { trace }: Trail) {
   if (receivers) return verdicts.partly;
   if (key === REFUSED) return how === 'failed' ? verdicts.refused : verdicts.unstarted;
   return trace.verdict?.(how === 'done') ?? verdicts[how];
 }
 
 /** The reason for a message that waits in a queue without a consumer, which it would do whatever has failed. */
-function explainNoConsumer({ tape: { head, setup } }: Run, { account, group, how }: Fate): FateReason[] | null {
+function explainNoConsumer({ tape: { head, setup } }: Run, { account, group, how }: Outcome): OutcomeReason[] | null {
   const isUnread = head.folds.accounts(head.world)[account]?.account.headline.isUnread?.(setup.scenario, group);
   return how === 'waiting' && isNamed(group) && isUnread ? [{ says: facts.noConsumer, args: {} }] : null;
 }
 
 /** Tells how long a user's request waited before its node took it up, which is not part of its delay. */
-function explainStart({ since }: Fate, sent: AddressedIntervention | undefined): FateReason[] {
+function explainStart({ since }: Outcome, sent: AddressedIntervention | undefined): OutcomeReason[] {
   if (sent?.do.kind !== 'request' || sent.at.time >= since) return [];
   return [{ says: facts.before, args: { node: sent.do.node, time: formatDelay(since - sent.at.time) } }];
 }
 
 /** Where the verdict is shown: at the unit's end, or at its last step if that is later. */
 function placeAnswer(steps: Followed['steps'], end: EventPlace): Followed['answerAt'] {
-  const told = steps.at(-1)?.last;
-  return told ? { ...(end.event > told.event ? end : told), run: null } : null;
+  const lastStep = steps.at(-1)?.last;
+  return lastStep ? { ...(end.event > lastStep.event ? end : lastStep), run: null } : null;
 }
 
-function describeOutcome(run: Run, fate: Fate, { worldView }: Kernel, trail: Trail, spans: Followed['spans']) {
-  const isDone = fate.how === 'done';
+function explainOutcome(run: Run, outcome: Outcome, { worldView }: Kernel, trail: Trail, spans: Followed['spans']) {
+  const isDone = outcome.how === 'done';
   const checks = listChecks(trail);
-  const loss = checks.find(({ args }) => findLostKey(run, args['invariant'], args) === fate.key);
-  const verdict = loss ? verdicts.lost : chooseVerdict(fate, trail);
-  const fromState = explainNoConsumer(run, fate) ?? trail.trace.explain?.(worldView, isDone);
+  const loss = checks.find(({ args }) => findLostKey(run, args['invariant'], args) === outcome.key);
+  const verdict = loss ? verdicts.lost : chooseVerdict(outcome, trail);
+  const fromState = explainNoConsumer(run, outcome) ?? trail.trace.explain?.(worldView, isDone);
   if (fromState) return { verdict, reasons: [fromState].flat() };
   if (isDone) return { verdict, reasons: loss ? [loss] : [...checks.slice(-1), ...describeDelay(spans)] };
-  return { verdict, reasons: describeLast(trail, fate, (event) => isStep(event, run.wording)) };
+  return { verdict, reasons: describeLast(trail, outcome, (event) => isStep(event, run.wording)) };
 }
 
-function* followFate(run: Run, counted: Fate | undefined, sent?: AddressedIntervention): Pausable<Followed | null> {
+function* followOutcome(
+  run: Run,
+  counted: Outcome | undefined,
+  sent?: AddressedIntervention,
+): Pausable<Followed | null> {
   if (!counted || !tracerOf(run, counted.account)) return null;
   const { account, key, since, how } = counted;
   const { setup } = run.tape;
   const { trail, kernel } = yield* readTrail(run, counted, sent);
   const { end } = trail.trace;
-  const fate = end && how === 'done' ? { ...counted, time: end.time, event: end.event } : counted;
+  const outcome = end && how === 'done' ? { ...counted, time: end.time, event: end.event } : counted;
   const topology = wholeTopology(setup.scenario, setup.interventions);
   const names = namesIn(topology);
-  const path = findCriticalPath(trail, fate);
-  const spans = listSpans(path, fate, (node) => names.get(node) ?? '–');
+  const path = findCriticalPath(trail, outcome);
+  const spans = listSpans(path, outcome, (node) => names.get(node) ?? '–');
   const steps = listSteps(trail, path, setup, run.wording);
-  const { verdict, reasons } = describeOutcome(run, fate, kernel, trail, spans);
-  const textOf = (reason: FateReason | InEachLanguage) => {
+  const { verdict, reasons } = explainOutcome(run, outcome, kernel, trail, spans);
+  const textOf = (reason: OutcomeReason | InEachLanguage) => {
     if ('en' in reason) return reason;
     if ('says' in reason) return fillIn(reason.says, [reason], topology);
     // The step of a loss names all copies that are lost alike.
@@ -143,38 +147,38 @@ function* followFate(run: Run, counted: Fate | undefined, sent?: AddressedInterv
   };
   // Alone, the number of retries would read as the reason.
   const retries = reasons.length > 0 ? describeRetries(trail) : [];
-  const texts = [...reasons, ...retries, ...explainStart(fate, sent)].map(textOf);
+  const texts = [...reasons, ...retries, ...explainStart(outcome, sent)].map(textOf);
   const isTimed = verdict === verdicts.partly || verdict.en.includes('{delay}');
-  const event = (how === 'waiting' ? null : fate.event) ?? (isTimed ? yield* run.tape.locate(fate.time) : -1);
+  const event = (how === 'waiting' ? null : outcome.event) ?? (isTimed ? yield* run.tape.locate(outcome.time) : -1);
   return {
     unit: { account, key, since },
     ...(sent && { sentBy: sent }),
     outcome: how,
-    delay: delayOf(fate),
-    verdict: fillIn(verdict, [{ args: { ...fate.receivers, delay: formatDelay(delayOf(fate)) } }], topology),
+    delay: delayOf(outcome),
+    verdict: fillIn(verdict, [{ args: { ...outcome.receivers, delay: formatDelay(delayOf(outcome)) } }], topology),
     reasons: texts,
     spans,
     isTimed,
     steps,
-    answerAt: placeAnswer(steps, { event, time: fate.time }),
+    answerAt: placeAnswer(steps, { event, time: outcome.time }),
     view: trail.trace.view?.(),
   };
 }
 
-/** The fate of the unit that a packet carries just after an event. */
-function* findCarried(run: Run, packet: string, event: number): Pausable<Fate | undefined> {
+/** The outcome of the unit that a packet carries just after an event. */
+function* findCarried(run: Run, packet: string, event: number): Pausable<Outcome | undefined> {
   const now = yield* run.tape.kernelAt(event + 1);
   if (!now) return undefined;
   const open = listOpen(now, now.world.time).filter(countsInFigures(now));
   const candidates = open.sort((a, b) => b.since - a.since).slice(0, CANDIDATES_MAX);
-  const trails = candidates.map((fate) => ({ fate, trail: startTrail(run, fate) }));
+  const trails = candidates.map((outcome) => ({ outcome, trail: startTrail(run, outcome) }));
   const kernel = yield* kernelBefore(run.tape, candidates.at(-1)?.since ?? now.world.time, { folds: 'invariants' });
   yield* replayUntil(kernel, now.world.time, (each) => {
-    for (const { fate, trail } of trails) if (each.time >= fate.since) trail.see(each, kernel);
+    for (const { outcome, trail } of trails) if (each.time >= outcome.since) trail.see(each, kernel);
     return each.event === event;
   });
   const found = trails.find(({ trail }) => trail.senders.has(packet));
-  return found && (yield* findFate(run, found.fate));
+  return found && (yield* findOutcome(run, found.outcome));
 }
 
 function findLastAction({ tape: { setup }, earlier }: Run) {
@@ -186,18 +190,18 @@ const wordsOf = ({ verdict, steps }: Followed) => [verdict, ...steps.map(({ sent
 /** Inserts the action at the event `actedAt` as a step, unless a step covers it or none comes before it. */
 function* withActionStep({ tape, wording }: Run, followed: Followed, actedAt: number): Pausable<Followed> {
   const { steps } = followed;
-  const isTold = steps.some(({ first, last }) => first.event <= actedAt && actedAt <= last.event);
+  const isInSteps = steps.some(({ first, last }) => first.event <= actedAt && actedAt <= last.event);
   const at = steps.findLastIndex(({ last }) => last.event < actedAt);
   const before = steps[at];
-  const kernel = before && !isTold ? yield* tape.kernelAt(actedAt) : null;
+  const kernel = before && !isInSteps ? yield* tape.kernelAt(actedAt) : null;
   const event = kernel?.step();
-  const [action] = kernel && event ? happeningsOf(event, kernel) : [];
+  const [action] = kernel && event ? observationsOf(event, kernel) : [];
   if (!before || action?.source !== 'action') return followed;
   return { ...followed, steps: steps.toSpliced(at + 1, 0, { ...before, ...makeStep([action], tape.setup, wording) }) };
 }
 
 /** The unit's story, or null if the user's last action has not changed it: that action then gets its own answer. */
-function* tellIfChanged(run: Run, followed: Followed | null): Pausable<Followed | null> {
+function* keepIfChanged(run: Run, followed: Followed | null): Pausable<Followed | null> {
   const last = findLastAction(run);
   if (!last || !followed) return followed;
   const actedAt = (yield* run.tape.eventOf(last.id, run.until)) ?? 0;
@@ -205,7 +209,7 @@ function* tellIfChanged(run: Run, followed: Followed | null): Pausable<Followed 
   if ((end?.event ?? -1) < actedAt) return null;
   const others = run.tape.setup.interventions.filter((each) => each !== last && !isSameAction(each, last));
   const unchanged = { ...run, tape: run.tape.fork(others) };
-  const without = yield* followFate(unchanged, yield* findFate(unchanged, followed.unit));
+  const without = yield* followOutcome(unchanged, yield* findOutcome(unchanged, followed.unit));
   if (without && isSameJson(wordsOf(followed), wordsOf(without))) return null;
   return yield* withActionStep(run, followed, actedAt);
 }
@@ -213,9 +217,9 @@ function* tellIfChanged(run: Run, followed: Followed | null): Pausable<Followed 
 function* followSent(run: Run, ids: readonly string[]): Pausable<Followed | null> {
   const requests = run.tape.setup.interventions.filter(({ id }) => ids.includes(id));
   for (const sent of requests.slice(-SENT_MAX).reverse()) {
-    const followed = yield* followFate(run, yield* findSent(run, sent), sent);
+    const followed = yield* followOutcome(run, yield* findSent(run, sent), sent);
     if (sent === findLastAction(run)) return followed;
-    const changed = yield* tellIfChanged(run, followed);
+    const changed = yield* keepIfChanged(run, followed);
     if (changed) return changed;
   }
   return null;
@@ -239,8 +243,8 @@ export function* follow(
   const run = { tape, wording, until, earlier, tracers: wording.tracers ?? {} };
   if (!tracerOf(run, findRequestAccount(tape))) return null;
   if ('sent' in query) return yield* followSent(run, query.sent);
-  if ('packet' in query) return yield* followFate(run, yield* findCarried(run, query.packet, query.event));
-  if ('example' in query) return yield* followFate(run, yield* findExample(run, query));
-  const followed = yield* followFate(run, yield* findFate(run, query.unit));
-  return query.hasActed ? yield* tellIfChanged(run, followed) : followed;
+  if ('packet' in query) return yield* followOutcome(run, yield* findCarried(run, query.packet, query.event));
+  if ('example' in query) return yield* followOutcome(run, yield* findExample(run, query));
+  const followed = yield* followOutcome(run, yield* findOutcome(run, query.unit));
+  return query.hasActed ? yield* keepIfChanged(run, followed) : followed;
 }

@@ -2,21 +2,21 @@
 import type { DelaySpan } from '../../core/contract/follow.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
 import type { InEachLanguage } from '../../core/model/presentation/language.ts';
-import type { Happening } from '../key-steps/happenings.ts';
+import type { Observation } from '../key-steps/observations.ts';
 import { formatDelay } from '../runs/effect/words.ts';
 import { facts, shares } from './sentences.ts';
 import { findBusy, type Trail } from './trail.ts';
-import type { Fate } from './units.ts';
+import type { Outcome } from './units.ts';
 
 /** An event of the unit, or a sentence with the values of its slots. */
-export type FateReason = Happening | { readonly says: InEachLanguage; readonly args: NoteArgs };
+export type OutcomeReason = Observation | { readonly says: InEachLanguage; readonly args: NoteArgs };
 
-const listEvents = ({ visits }: Trail): Happening[] => visits.flatMap(({ happenings }) => happenings);
+const listEvents = ({ visits }: Trail): Observation[] => visits.flatMap(({ observations }) => observations);
 
 export const listChecks = (trail: Trail) => listEvents(trail).filter(({ source }) => source === 'check');
 
 /** The largest share of a delay. */
-export function describeDelay(spans: readonly DelaySpan[]): FateReason[] {
+export function describeDelay(spans: readonly DelaySpan[]): OutcomeReason[] {
   const sums = new Map<string, DelaySpan>();
   for (const span of spans) {
     const id = span.kind === 'transmission' || span.kind === 'propagation' ? span.kind : span.kind + span.where;
@@ -27,15 +27,15 @@ export function describeDelay(spans: readonly DelaySpan[]): FateReason[] {
   return [{ says: shares[largest.kind], args: { where: largest.where, time: formatDelay(largest.duration) } }];
 }
 
-export function describeRetries(trail: Trail): FateReason[] {
+export function describeRetries(trail: Trail): OutcomeReason[] {
   const count = listEvents(trail).filter(({ key }) => trail.roles[key] === 'retry').length;
   return count > 0 ? [{ says: facts.retries, args: { count } }] : [];
 }
 
 /** The unit's last message or call, if that has not arrived, as in a connection across a cut. */
-function findUnderWay({ visits, roles }: Trail): FateReason | undefined {
-  const { node, departures = [], happenings = [] } = visits.at(-1) ?? {};
-  const to = departures[0]?.to ?? happenings.findLast(({ key }) => roles[key] === 'wait')?.args['to'];
+function findUnderWay({ visits, roles }: Trail): OutcomeReason | undefined {
+  const { node, departures = [], observations = [] } = visits.at(-1) ?? {};
+  const to = departures[0]?.to ?? observations.findLast(({ key }) => roles[key] === 'wait')?.args['to'];
   return node && to ? { says: facts.held, args: { node, to } } : undefined;
 }
 
@@ -43,7 +43,11 @@ function findUnderWay({ visits, roles }: Trail): FateReason | undefined {
  * For a unit that is not done: its last event, and the node at which it is still queued or worked on.
  * @param isStep whether an event has words
  */
-export function describeLast(trail: Trail, { how, time }: Fate, isStep: (event: Happening) => boolean): FateReason[] {
+export function describeLast(
+  trail: Trail,
+  { how, time }: Outcome,
+  isStep: (event: Observation) => boolean,
+): OutcomeReason[] {
   const hasEnded = how === 'failed';
   const busy = findBusy(trail.visits);
   const place = busy?.activity && {

@@ -2,7 +2,7 @@
 import type { DelaySpan } from '../../core/contract/follow.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { findBusy, type Departure, type Trail, type UnitVisit } from './trail.ts';
-import type { Fate } from './units.ts';
+import type { Outcome } from './units.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 
 export type NameOf = (node: string | null) => string;
@@ -21,7 +21,7 @@ function findUnread(visits: readonly UnitVisit[]): UnitVisit | undefined {
   return [...last.values()].find(({ event }) => event.input.kind === 'wait');
 }
 
-export function findCriticalPath({ visits, roles }: Trail, { event, time }: Fate): UnitVisit[] {
+export function findCriticalPath({ visits, roles }: Trail, { event, time }: Outcome): UnitVisit[] {
   const visitsToEnd = visits.filter((visit) =>
     event === null ? visit.event.time <= time : visit.event.event <= event,
   );
@@ -29,7 +29,7 @@ export function findCriticalPath({ visits, roles }: Trail, { event, time }: Fate
   const path = [];
   for (let visit = last; visit; visit = visit.previous) path.push(visit);
   // An open unit that a node has dropped waits where it came from.
-  const isDropped = event === null && last?.happenings.some(({ key }) => roles[key] === 'obstacle');
+  const isDropped = event === null && last?.observations.some(({ key }) => roles[key] === 'obstacle');
   const sender = path.find(({ node, event: { input } }) => node !== last?.node && input.kind !== 'hop');
   return [...path.reverse(), ...(isDropped && sender ? [sender] : [])];
 }
@@ -79,7 +79,7 @@ function stretchesTo(visit: Station, nameOf: NameOf): Stretch[] {
 
 export function listSpans(
   path: readonly Station[],
-  { since, time }: Pick<Fate, 'since' | 'time'>,
+  { since, time }: Pick<Outcome, 'since' | 'time'>,
   nameOf: NameOf,
 ): DelaySpan[] {
   // After a loss, it is the sender that waits.

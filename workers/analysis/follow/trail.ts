@@ -7,7 +7,7 @@ import type { NodeId } from '../../core/model/topology.ts';
 import type { Json } from '../../core/util/json.ts';
 import { holdsObject } from '../../core/util/json-search.ts';
 import { grouped } from '../../core/util/list.ts';
-import { happeningsOf, type Happening } from '../key-steps/happenings.ts';
+import { observationsOf, type Observation } from '../key-steps/observations.ts';
 
 type Activity = 'queue' | 'work';
 
@@ -23,7 +23,7 @@ export type UnitVisit = {
   readonly node: NodeId | null;
   /** See `TracedNote`. */
   readonly copy: string;
-  readonly happenings: readonly Happening[];
+  readonly observations: readonly Observation[];
   readonly departures: readonly Departure[];
   /** The visit that this one has waited for. */
   readonly previous: UnitVisit | undefined;
@@ -48,7 +48,7 @@ function groupByCopy(notes: readonly TracedNote[], first: string): ReadonlyMap<s
 export class Trail {
   readonly visits: UnitVisit[] = [];
   /** The faults and repairs since the unit began, but for those of a node that holds it. */
-  readonly actions: Happening[] = [];
+  readonly actions: Observation[] = [];
   /** The last visit at each node. */
   readonly #atNode = new Map<NodeId | null, UnitVisit>();
   /** The last visit of each copy at each node. */
@@ -68,7 +68,7 @@ export class Trail {
 
   /** Adds a visit for each copy of the unit that the event concerns. @param isEnd the event ends the unit */
   see(event: TapeEvent, kernel: Kernel, isEnd = false): void {
-    const all = happeningsOf(event, kernel);
+    const all = observationsOf(event, kernel);
     const notes = this.trace.read(
       all.filter(({ source }) => source === 'note' || source === 'check'),
       event,
@@ -88,12 +88,12 @@ export class Trail {
       ({ message = null }) => this.trace.copyOf?.(message, event.node) ?? first,
     );
     for (const copy of new Set([...(arrival ? [first] : []), ...notesByCopy.keys(), ...departuresByCopy.keys()])) {
-      const own = (notesByCopy.get(copy) ?? []).map((note): Happening => ({ source: 'note', ...note, event }));
+      const own = (notesByCopy.get(copy) ?? []).map((note): Observation => ({ source: 'note', ...note, event }));
       const isFirst = copy === first;
       this.#addVisit(kernel, {
         event,
         copy,
-        happenings: isFirst ? [...lost, ...own] : own,
+        observations: isFirst ? [...lost, ...own] : own,
         departures: departuresByCopy.get(copy) ?? [],
         arrival: isFirst ? arrival : undefined,
       });
@@ -110,15 +110,15 @@ export class Trail {
     return notes[0]?.copy ?? setter?.copy ?? named ?? this.#atNode.get(node)?.copy ?? '';
   }
 
-  #addVisit(kernel: Kernel, part: Pick<UnitVisit, 'event' | 'copy' | 'happenings' | 'departures' | 'arrival'>): void {
+  #addVisit(kernel: Kernel, part: Pick<UnitVisit, 'event' | 'copy' | 'observations' | 'departures' | 'arrival'>): void {
     const {
       event: { node },
       copy,
-      happenings,
+      observations,
       arrival,
     } = part;
     const last = this.#atPlace.get(placeOf({ node, copy }));
-    const activity = this.#activityAfter(last, happenings);
+    const activity = this.#activityAfter(last, observations);
     const previous = arrival ? this.senders.get(arrival.packet) : this.#findLastPlace(node, last, activity);
     this.#add({
       ...part,
@@ -126,7 +126,7 @@ export class Trail {
       previous,
       isPaused: node !== null && kernel.worldView.isPaused(node),
       label: this.trace.label?.(),
-      retriedAt: happenings.find(({ key }) => this.roles[key] === 'retry')?.args['to'],
+      retriedAt: observations.find(({ key }) => this.roles[key] === 'retry')?.args['to'],
       // A duplicate that arrives does not interrupt the work on the first copy.
       activity: arrival && last?.activity === 'work' && activity === 'queue' ? 'work' : activity,
     });
@@ -153,7 +153,7 @@ export class Trail {
 
   #add(visit: UnitVisit): void {
     const sender = visit.arrival && visit.previous;
-    if (sender && visit.activity && visit.happenings.length > 0) this.#leaveQueue(sender, visit.node);
+    if (sender && visit.activity && visit.observations.length > 0) this.#leaveQueue(sender, visit.node);
     if (sender && this.#takers.get(visit.node) === sender.node) this.#takers.delete(visit.node);
     if (visit.arrival && visit.event.input.kind === 'receive') this.#received.add(visit.event.input.packet);
     this.visits.push(visit);
@@ -171,7 +171,7 @@ export class Trail {
   }
 
   /** Records an action. A crash or pause of a node that holds the unit, or that ends it, is a visit instead. */
-  #seeAction(action: Happening, isEnd: boolean): void {
+  #seeAction(action: Observation, isEnd: boolean): void {
     if (this.visits.length === 0 || action.key === 'action.request') return;
     const target = String(action.args['node']);
     const previous = findBusy(this.visits.filter(({ node }) => node === target)) ?? this.#atNode.get(target);
@@ -184,15 +184,15 @@ export class Trail {
       ...previous,
       event,
       previous,
-      happenings: [{ ...action, key: previous.activity ? action.key.replace('action', 'holder') : 'caller.crash' }],
+      observations: [{ ...action, key: previous.activity ? action.key.replace('action', 'holder') : 'caller.crash' }],
       departures: [],
       arrival: undefined,
       activity: undefined,
     });
   }
 
-  #activityAfter(last: UnitVisit | undefined, happenings: readonly Happening[]): Activity | undefined {
-    const lastWithRole = happenings.findLast(({ key }) => this.roles[key]);
+  #activityAfter(last: UnitVisit | undefined, observations: readonly Observation[]): Activity | undefined {
+    const lastWithRole = observations.findLast(({ key }) => this.roles[key]);
     if (!lastWithRole) return last?.activity;
     const kind = this.roles[lastWithRole.key];
     return kind === 'queue' || kind === 'work' ? kind : undefined;

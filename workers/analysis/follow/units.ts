@@ -1,11 +1,11 @@
-/** Finds a unit of work and its fate. Both come from the accounts, so they agree with the figures. */
+/** Finds a unit of work and its outcome. Both come from the accounts, so they agree with the figures. */
 import type { Example, FollowQuery, UnitName } from '../../core/contract/follow.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Tracer, Tracers } from '../../core/model/presentation/tracer.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import { REFUSED, type UnitsFate } from '../../core/model/work/account.ts';
+import { REFUSED, type UnitsOutcome } from '../../core/model/work/account.ts';
 import { stateOfOpen } from '../../core/model/work/reading.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { lookUp } from '../../core/util/names.ts';
@@ -16,11 +16,11 @@ import { kernelBefore, replayUntil } from '../../core/tape/replay.ts';
 export type TracedRun = { readonly tape: Tape; readonly tracers: Tracers; readonly until: Nanoseconds };
 
 /** `event` has ended the unit; null if none has. `receivers`: those of a message that some have not handled. */
-export type Fate = UnitsFate & UnitName & { readonly event: number | null; readonly receivers?: Receivers };
+export type Outcome = UnitsOutcome & UnitName & { readonly event: number | null; readonly receivers?: Receivers };
 
 type Receivers = { readonly done: number; readonly all: number };
 
-export const delayOf = ({ time, since }: Fate): Nanoseconds => time - since;
+export const delayOf = ({ time, since }: Outcome): Nanoseconds => time - since;
 
 export function tracerOf({ tape: { head }, tracers }: TracedRun, account: number): Tracer | undefined {
   return lookUp(tracers, head.folds.accounts(head.world)[account]?.account.entry?.protocol.name ?? '');
@@ -32,11 +32,11 @@ export function findRequestAccount({ head: { folds, world } }: Tape): number {
   return folds.subject.unit === 'packets' ? Math.max(0, traffic) : 0;
 }
 
-const idOf = ({ account, group, place }: Fate): string => `${account} ${place} ${group}`;
+const idOf = ({ account, group, place }: Outcome): string => `${account} ${place} ${group}`;
 
-export function listOpen({ folds, world }: Kernel, time: Nanoseconds): Fate[] {
+export function listOpen({ folds, world }: Kernel, time: Nanoseconds): Outcome[] {
   return folds.accounts(world).flatMap(({ kept }, account) =>
-    tableValues(kept.account.open).map((units): Fate => ({
+    tableValues(kept.account.open).map((units): Outcome => ({
       ...units,
       account,
       time,
@@ -48,7 +48,7 @@ export function listOpen({ folds, world }: Kernel, time: Nanoseconds): Fate[] {
 }
 
 /** The open units, late where their account finds them overdue. */
-function judgeOpen(kernel: Kernel, time: Nanoseconds): Fate[] {
+function judgeOpen(kernel: Kernel, time: Nanoseconds): Outcome[] {
   const overdue = new Set<string>();
   for (const [index, { account, kept }] of kernel.folds.accounts(kernel.world).entries()) {
     const { groups, details } = account.read(kept, time);
@@ -56,50 +56,51 @@ function judgeOpen(kernel: Kernel, time: Nanoseconds): Fate[] {
       for (const units of open) if (stateOfOpen(units, time).isLate) overdue.add(`${index} ${units.since} ${key}`);
     }
   }
-  const isOverdue = ({ account, since, group }: Fate): boolean => overdue.has(`${account} ${since} ${group}`);
-  return listOpen(kernel, time).map((fate) => ({ ...fate, isLate: isOverdue(fate) }));
+  const isOverdue = ({ account, since, group }: Outcome): boolean => overdue.has(`${account} ${since} ${group}`);
+  return listOpen(kernel, time).map((outcome) => ({ ...outcome, isLate: isOverdue(outcome) }));
 }
 
-/** The last fate of each unit that ends in a replay. */
-class Fates {
+/** The last outcome of each unit that ends in a replay. */
+class OutcomeRecorder {
   readonly kernel: Kernel;
-  readonly ended = new Map<string, Fate>();
-  /** The fates that the accounts have reported since the last `take`. */
-  #heard: Fate[] = [];
+  readonly ended = new Map<string, Outcome>();
+  /** The outcomes that the accounts have reported since the last `take`. */
+  #heard: Outcome[] = [];
 
   constructor(kernel: Kernel) {
     const { folds, world } = kernel;
     this.kernel = kernel;
     for (const [account, { account: fold }] of folds.accounts(world).entries()) {
-      fold.listeners.add((fate) => this.#heard.push({ ...fate, account, event: null }));
+      fold.listeners.add((outcome) => this.#heard.push({ ...outcome, account, event: null }));
     }
   }
 
-  /** @returns the wanted fates that this event has brought */
-  take(event: TapeEvent | null, isWanted: (fate: Fate) => boolean): readonly Fate[] {
-    const news = this.#heard.filter(isWanted);
+  /** @returns the wanted outcomes that this event has brought */
+  take(event: TapeEvent | null, isWanted: (outcome: Outcome) => boolean): readonly Outcome[] {
+    const wanted = this.#heard.filter(isWanted);
     this.#heard = [];
-    for (const fate of news) {
+    for (const outcome of wanted) {
       // A request to a dead node has no event of its own, and a lost message may turn up.
-      const endedIn = fate.time === event?.time ? event.event : null;
-      if (fate.count > 0) this.ended.set(idOf(fate), { ...fate, event: endedIn });
-      else if (this.ended.get(idOf(fate))?.how === 'failed') this.ended.delete(idOf(fate));
+      const endedIn = outcome.time === event?.time ? event.event : null;
+      if (outcome.count > 0) this.ended.set(idOf(outcome), { ...outcome, event: endedIn });
+      else if (this.ended.get(idOf(outcome))?.how === 'failed') this.ended.delete(idOf(outcome));
     }
-    return news;
+    return wanted;
   }
 }
 
 /** Whether the strip's figures count a unit. */
-export function countsInFigures({ folds, world }: Kernel): (fate: Fate) => boolean {
+export function countsInFigures({ folds, world }: Kernel): (outcome: Outcome) => boolean {
   const counted = folds.judgedAccounts(world).filter(({ isCounted }) => isCounted);
-  return (fate) => counted.some(({ index, account }) => index === fate.account && !account.detailOf(fate.group));
+  return (outcome) =>
+    counted.some(({ index, account }) => index === outcome.account && !account.detailOf(outcome.group));
 }
 
 /** Like `countsInFigures`, but also true for the messages of a broker behind the counted requests. */
-function countsAsWork(kernel: Kernel): (fate: Fate) => boolean {
+function countsAsWork(kernel: Kernel): (outcome: Outcome) => boolean {
   const isCounted = countsInFigures(kernel);
   const judged = kernel.folds.judgedAccounts(kernel.world).map(({ index }) => index);
-  return (fate) => isCounted(fate) || (fate.account > 0 && judged.includes(fate.account));
+  return (outcome) => isCounted(outcome) || (outcome.account > 0 && judged.includes(outcome.account));
 }
 
 /** The key of the unit that a failed check reports as lost. */
@@ -110,18 +111,18 @@ export function findLostKey(run: TracedRun, invariant: unknown, args: NoteArgs):
 export function* findExample(
   run: TracedRun,
   { example, from, to, isForView }: Extract<FollowQuery, { example: Example }>,
-): Pausable<Fate | undefined> {
+): Pausable<Outcome | undefined> {
   const kernel = yield* kernelBefore(run.tape, from);
-  const fates = new Fates(kernel);
+  const outcomes = new OutcomeRecorder(kernel);
   const isCounted = countsInFigures(kernel);
   const isWork = countsAsWork(kernel);
-  yield* replayUntil(kernel, to, (event) => void fates.take(event, isWork));
-  const all = [...fates.ended.values()];
+  yield* replayUntil(kernel, to, (event) => void outcomes.take(event, isWork));
+  const all = [...outcomes.ended.values()];
   const ended = all.filter(isCounted);
-  const stuck = judgeOpen(kernel, to).filter((fate) => fate.isLate && isWork(fate));
+  const stuck = judgeOpen(kernel, to).filter((outcome) => outcome.isLate && isWork(outcome));
   const overdue = stuck.filter(isCounted);
-  const byDelay = (some: Fate[]): Fate[] => some.sort((a, b) => delayOf(a) - delayOf(b));
-  const medianOf = (some: Fate[]) => byDelay(some)[(some.length - 1) >> 1];
+  const byDelay = (some: Outcome[]): Outcome[] => some.sort((a, b) => delayOf(a) - delayOf(b));
+  const medianOf = (some: Outcome[]) => byDelay(some)[(some.length - 1) >> 1];
   const lost = [...kernel.world.losses, ...kernel.world.violations].map(({ invariant, args }) =>
     findLostKey(run, invariant, args),
   );
@@ -139,13 +140,17 @@ export function* findExample(
   return examples[example] ?? (isForView && (examples.typical ?? examples.slowest));
 }
 
-const countIn = (fates: readonly Fate[]): number => fates.reduce((sum, { count }) => sum + count, 0);
+const countIn = (outcomes: readonly Outcome[]): number => outcomes.reduce((sum, { count }) => sum + count, 0);
 const notesOf = ({ effects }: TapeEvent) => effects.filter((effect) => effect.kind === 'note');
 
 const OUTCOMES_WORST_FIRST = ['failed', 'waiting', 'done'];
 
-/** Replays until a message has ended at all its receivers. @returns their fates, the worst first */
-function* readFates(run: TracedRun, fates: Fates, known: readonly (UnitName | Fate)[]): Pausable<Fate[]> {
+/** Replays until a message has ended at all its receivers. @returns their outcomes, the worst first */
+function* readOutcomes(
+  run: TracedRun,
+  outcomes: OutcomeRecorder,
+  known: readonly (UnitName | Outcome)[],
+): Pausable<Outcome[]> {
   if (!known[0]) return [];
   const { account, since } = known[0];
   const tracer = tracerOf(run, account);
@@ -153,20 +158,20 @@ function* readFates(run: TracedRun, fates: Fates, known: readonly (UnitName | Fa
   const names = new Set(known.map(nameOf));
   // A unit that is renamed keeps its place.
   const ids = new Set(known.flatMap((each) => ('place' in each ? idOf(each) : [])));
-  const isOwn = (fate: Fate): boolean =>
-    fate.account === account && fate.since === since && (names.has(nameOf(fate)) || ids.has(idOf(fate)));
-  const listOwn = (): Fate[] => [...fates.ended.values(), ...listOpen(fates.kernel, run.until)].filter(isOwn);
-  yield* replayUntil(fates.kernel, run.until, (event) => {
-    const news = fates.take(event, isOwn);
-    return news.length > 0 && listOwn().every(({ how }) => how === 'done');
+  const isOwn = (outcome: Outcome): boolean =>
+    outcome.account === account && outcome.since === since && (names.has(nameOf(outcome)) || ids.has(idOf(outcome)));
+  const listOwn = (): Outcome[] => [...outcomes.ended.values(), ...listOpen(outcomes.kernel, run.until)].filter(isOwn);
+  yield* replayUntil(outcomes.kernel, run.until, (event) => {
+    const wanted = outcomes.take(event, isOwn);
+    return wanted.length > 0 && listOwn().every(({ how }) => how === 'done');
   });
-  const rankOf = ({ how }: Fate): number => OUTCOMES_WORST_FIRST.indexOf(how);
+  const rankOf = ({ how }: Outcome): number => OUTCOMES_WORST_FIRST.indexOf(how);
   return listOwn().sort((a, b) => rankOf(a) - rankOf(b) || delayOf(b) - delayOf(a));
 }
 
-export function* findFate(run: TracedRun, unit: UnitName): Pausable<Fate | undefined> {
+export function* findOutcome(run: TracedRun, unit: UnitName): Pausable<Outcome | undefined> {
   const kernel = yield* kernelBefore(run.tape, unit.since);
-  const found = yield* readFates(run, new Fates(kernel), [unit]);
+  const found = yield* readOutcomes(run, new OutcomeRecorder(kernel), [unit]);
   return found.find(({ key }) => key === unit.key) ?? found[0];
 }
 
@@ -185,8 +190,8 @@ function* findRequestEvent(run: TracedRun, { id, at }: AddressedIntervention) {
   return sightings.at(-1);
 }
 
-/** The fate of a user's request; undefined if it is handled, and neither begins a unit nor is refused. */
-export function* findSent(run: TracedRun, sent: AddressedIntervention): Pausable<Fate | undefined> {
+/** The outcome of a user's request; undefined if it is handled, and neither begins a unit nor is refused. */
+export function* findSent(run: TracedRun, sent: AddressedIntervention): Pausable<Outcome | undefined> {
   const { asked, key } = (yield* findRequestEvent(run, sent)) ?? {};
   if (!asked) return undefined;
   const { time, event, input, node } = asked;
@@ -198,13 +203,13 @@ export function* findSent(run: TracedRun, sent: AddressedIntervention): Pausable
   if (notes.some((note) => tracer?.roles?.[note.key] === 'refusal')) return { ...withoutUnit, how: 'failed', time };
   const kernel = (yield* run.tape.kernelAt(event))!;
   const before = new Set(listOpen(kernel, time).map(idOf));
-  const fates = new Fates(kernel);
-  const isNew = (fate: Fate): boolean => fate.since === time && !before.has(idOf(fate));
-  const begun = [...fates.take(kernel.step(), isNew), ...listOpen(kernel, time).filter(isNew)];
+  const outcomes = new OutcomeRecorder(kernel);
+  const isNew = (outcome: Outcome): boolean => outcome.since === time && !before.has(idOf(outcome));
+  const begun = [...outcomes.take(kernel.step(), isNew), ...listOpen(kernel, time).filter(isNew)];
   const own = begun
-    .filter(account === 0 ? countsInFigures(kernel) : (fate) => fate.account === account)
-    .filter((fate) => key === undefined || fate.key === key);
-  const copies = yield* readFates(run, fates, own);
+    .filter(account === 0 ? countsInFigures(kernel) : (outcome) => outcome.account === account)
+    .filter((outcome) => key === undefined || outcome.key === key);
+  const copies = yield* readOutcomes(run, outcomes, own);
   const receivers = { done: countIn(copies.filter(({ how }) => how === 'done')), all: countIn(copies) };
   const isPartly = tracer?.nameOf && receivers.done > 0 && receivers.done < receivers.all;
   const [worst] = copies;

@@ -12,7 +12,7 @@ import type { Cut, Intervention } from '../../core/model/intervention.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
-import { oldNews } from './stale-messages.ts';
+import { staleMessage } from './stale-messages.ts';
 
 /** Kinds of fault that need no link. */
 const ofNodes: readonly FaultKind[] = ['crash', 'skew', 'disk-lost', 'pause'];
@@ -201,7 +201,7 @@ function stepsOf(kind: FaultKind, scenario: Scenario, dice: Dice, span: Span): r
     case 'duplicate':
       return packets(dice, span, (packet) => ({ kind: 'duplicate', packet }));
     case 'stale':
-      return oldNews(links, span.begin, Math.max(span.end - span.begin, scenario.horizon * STORY), {
+      return staleMessage(links, span.begin, Math.max(span.end - span.begin, scenario.horizon * STORY), {
         which: dice.fraction(Slot.packet),
         passed: dice.below(Slot.passed, PASSED_MAX),
         late: dice.fraction(Slot.hold),
@@ -222,7 +222,7 @@ function during({ begin, end }: Span, ...[breaks, mends]: Pair): FaultStep {
  * promises, and a fault at a random node and time rarely hits such a moment.
  */
 function aimed(dice: Dice, { begin, end }: Span, action: (node: NodeId) => Pair): FaultStep {
-  const promises = dice.pick(Slot.target, [hasWritten, hasToldSeveral]);
+  const promises = dice.pick(Slot.target, [hasWritten, hasSentToSeveral]);
   let passed = dice.below(Slot.passed, PASSED_MAX);
   return {
     time: begin,
@@ -241,7 +241,7 @@ function hasWritten({ effects }: TapeEvent): boolean {
   return effects.some((effect) => effect.kind === 'persist');
 }
 
-function hasToldSeveral({ effects }: TapeEvent): boolean {
+function hasSentToSeveral({ effects }: TapeEvent): boolean {
   return effects.filter((effect) => effect.kind === 'send').length > 1;
 }
 

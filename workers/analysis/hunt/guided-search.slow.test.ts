@@ -13,7 +13,7 @@ import { FaultyRun } from './faulty-run.ts';
 import { GuidedSearch } from './guided-search.ts';
 import { budgetFactorOf, huntSeed, type Hunt } from './hunt.ts';
 import { runOn, type Trial } from './outcome.ts';
-import { tellStory } from './story.ts';
+import { describeStory } from './story.ts';
 import { inOrder } from '../../core/model/intervention.ts';
 
 async function huntFor(bugs: readonly string[], nodes = 3): Promise<Hunt> {
@@ -82,7 +82,7 @@ describe('a long search', () => {
 
   test('finds an acknowledgement that counts two terms late, and its story shows the arrival', async () => {
     const hunt = { ...(await huntFor(['old-ack'], 5)), effort: 10 };
-    const story = tellStory(counterexample(hunt, 5, true)!.recording, hunt.registry).map(({ text }) => text);
+    const story = describeStory(counterexample(hunt, 5, true)!.recording, hunt.registry).map(({ text }) => text);
     const terms = story.flatMap((text) => /\(term (\d+)\) receives Appended \{term: (\d+), ok: true/.exec(text) ?? []);
     expect(Number(terms[1])).toBeGreaterThanOrEqual(Number(terms[2]) + 2);
   }, 600_000);

@@ -9,7 +9,7 @@ import { drawFaults } from './faults.ts';
 import { huntSeed, type Hunt } from './hunt.ts';
 import { runOn, type Trial } from './outcome.ts';
 import { fewest, shrink } from './shrink.ts';
-import { tellStory } from './story.ts';
+import { describeStory } from './story.ts';
 
 const scenario = fragileScenario();
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1);
@@ -242,7 +242,7 @@ describe('a story', () => {
       return { id: `fault-${order}`, at: { time: 11_000_000, done: 0, order }, do: action };
     });
     const recording = recorded(huntWith(), 1, interventions, { invariant: 'none', event: 40, time: 0 });
-    return tellStory(recording, registry).flatMap(({ kind, text }) => (kind === 'fault' ? text : []));
+    return describeStory(recording, registry).flatMap(({ kind, text }) => (kind === 'fault' ? text : []));
   }
 
   test('names each of a few faults', () => {

@@ -19,7 +19,7 @@ export type Luck = { readonly which: number; readonly passed: number; readonly l
 type Old = { readonly packet: PacketId; readonly from: NodeId; readonly to: NodeId };
 
 /** @param length for how long a link stays cut, and the message is held at most */
-export function oldNews(
+export function staleMessage(
   links: readonly LinkSpec[],
   begin: Nanoseconds,
   length: Nanoseconds,
@@ -30,9 +30,9 @@ export function oldNews(
   let { passed } = luck;
 
   const holdBack = (event: TapeEvent): FaultAction | null => {
-    const told = toldIn(event);
-    if (told.length < 2) return null;
-    old = told[Math.floor(luck.which * told.length)]!;
+    const sent = sentIn(event);
+    if (sent.length < 2) return null;
+    old = sent[Math.floor(luck.which * sent.length)]!;
     const { packet } = old;
     return { do: { kind: 'hold', packet }, mend: { after: length, do: { kind: 'release', packet } } };
   };
@@ -68,7 +68,7 @@ function cutBetween(links: readonly LinkSpec[], a: NodeId, b: NodeId, length: Na
 }
 
 /** The messages that an event has put in flight. */
-function toldIn(event: TapeEvent): Old[] {
+function sentIn(event: TapeEvent): Old[] {
   const { node } = event;
   return node === null
     ? []

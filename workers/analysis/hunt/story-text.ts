@@ -156,8 +156,8 @@ function changesText({ before, state, becomes }: ReplayedEvent, say: Say): reado
       const [old, fresh] = [shortValueText(was, say), shortValueText(now, say)];
       return old === fresh ? say('story.changed', { field }) : `${field} ${old} → ${fresh}`;
     });
-  const told = changes.length > CHANGES_MAX ? [...changes.slice(0, CHANGES_MAX), '…'] : changes;
-  return told.length > 0 ? [told.join(', ')] : [];
+  const shown = changes.length > CHANGES_MAX ? [...changes.slice(0, CHANGES_MAX), '…'] : changes;
+  return shown.length > 0 ? [shown.join(', ')] : [];
 }
 
 /** A single message is shown in full; several only by their kinds. */

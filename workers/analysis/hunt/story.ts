@@ -266,7 +266,7 @@ function finalStates({ processes, nodes }: World, events: readonly ReplayedEvent
  * @param recording ends at its violation
  * @param language of all lines but the violation's, which has the check's own sentence
  */
-export function tellStory(
+export function describeStory(
   recording: Recording,
   registry: Registry,
   language: keyof InEachLanguage = 'en',

@@ -14,7 +14,7 @@ import { loadStepsRequest } from './request.ts';
 import { startSuggested } from './suggested.ts';
 import { slotsOf } from './wording.ts';
 
-async function tell(id: string, change?: Suggestion, stepsBefore?: NamedStep[]) {
+async function stepsOf(id: string, change?: Suggestion, stepsBefore?: NamedStep[]) {
   const scenario = { ...(await catalog.scenario(id))!, ...(stepsBefore && { suggestion: { stepsBefore } }) };
   const tapes = finish(startSuggested({ scenario, registry }, change ?? scenario.suggestion!));
   const found = finish(findKeySteps(await loadStepsRequest(scenario, tapes, catalog)));
@@ -25,7 +25,7 @@ async function tell(id: string, change?: Suggestion, stepsBefore?: NamedStep[]) 
 
 describe('steps', () => {
   test('tell a cut from the lost probe to the new route, with like events as one step', async () => {
-    const { en, zh, steps } = await tell('routing-abilene');
+    const { en, zh, steps } = await stepsOf('routing-abilene');
     expect(en).toEqual([
       'The link Denver–Kansas City is cut.',
       'A packet (Probe 930) from Seattle to New York is lost at the cut.',
@@ -40,13 +40,13 @@ describe('steps', () => {
   });
 
   test('draw a flood by the message from which each node first hears', async () => {
-    const { links, packets } = (await tell('routing-abilene')).steps[3]!;
+    const { links, packets } = (await stepsOf('routing-abilene')).steps[3]!;
     // Two of the eleven nodes have the news at first hand.
     expect([links.length, packets.length]).toEqual([9, 9]);
   });
 
   test('label a step of a pair with the run that has it', async () => {
-    const { en } = await tell('balance-unequal', { in: 'B', at: SECOND, do: [{ kind: 'crash', node: 'S2' }] });
+    const { en } = await stepsOf('balance-unequal', { in: 'B', at: SECOND, do: [{ kind: 'crash', node: 'S2' }] });
     expect(en).toContain('[B] S2 crashes.');
   });
 
@@ -55,18 +55,18 @@ describe('steps', () => {
       { kind: 'crash', node: 'S1' },
       { kind: 'crash', node: 'S2' },
     ] as const;
-    const { en } = await tell('raft-election', { at: SECOND, do: [first, { kind: 'pause', node: 'S3' }, second] });
+    const { en } = await stepsOf('raft-election', { at: SECOND, do: [first, { kind: 'pause', node: 'S3' }, second] });
     expect(en).toContain('S1 and S2 crash.');
   });
 
   test('begin with an action in the middle of an instant', async () => {
     const at = { note: 'dijkstra.improve' };
-    const { en } = await tell('routing-textbook', { at, do: [{ kind: 'crash', node: 'x' }] });
+    const { en } = await stepsOf('routing-textbook', { at, do: [{ kind: 'crash', node: 'x' }] });
     expect(en[0]).toBe('x crashes.');
   });
 
   test('of ongoing traffic leave out what comes with every request, and list a condition’s start and end', async () => {
-    const { steps } = await tell('system-checkout', { at: 3 * SECOND, do: [{ kind: 'crash', node: 'api-1' }] });
+    const { steps } = await stepsOf('system-checkout', { at: 3 * SECOND, do: [{ kind: 'crash', node: 'api-1' }] });
     const atBalancer = steps.filter(({ nodes }) => nodes.join() === 'lb');
     // The third missed health check ends the condition.
     expect(atBalancer.map(({ last }) => Math.round(last.time / SECOND))).toEqual([3, 6]);
@@ -74,19 +74,19 @@ describe('steps', () => {
   });
 
   test('give a lost message the protocol’s reason, and tell how a short run still ends', async () => {
-    const { en, steps } = await tell('paxos-round', { at: 10 * MILLISECOND, do: [{ kind: 'cut', link: 'S1-S4' }] });
+    const { en, steps } = await stepsOf('paxos-round', { at: 10 * MILLISECOND, do: [{ kind: 'cut', link: 'S1-S4' }] });
     expect(steps[2]!.reason).toMatchObject({ en: expect.stringMatching(/^A proposer needs answers from a majority/) });
     expect(en).toContain('S1 hears from a majority: tea is chosen.');
   });
 
   test('say which fault is the scenario’s own', async () => {
-    const { en } = await tell('raft-lease', { at: 991 * MILLISECOND, do: [{ kind: 'cut', link: 'S3-C1' }] });
+    const { en } = await stepsOf('raft-lease', { at: 991 * MILLISECOND, do: [{ kind: 'cut', link: 'S3-C1' }] });
     expect(en[0]).toBe('The link S3–C1 is cut.');
     expect(en.join()).toContain('Scenario event: ');
   });
 
   test('list the packet that waits for a frozen node, and the end of the pause', async () => {
-    const { en } = await tell('balance-black-hole', {
+    const { en } = await stepsOf('balance-black-hole', {
       at: 4 * SECOND,
       do: [{ kind: 'pause', node: 'S1', for: 3 * SECOND }],
     });
@@ -94,37 +94,37 @@ describe('steps', () => {
   });
 
   test('do not join what happens seconds apart', async () => {
-    const { en } = await tell('coordination-lock', { at: 6 * SECOND, do: [{ kind: 'crash', node: 'A' }] });
+    const { en } = await stepsOf('coordination-lock', { at: 6 * SECOND, do: [{ kind: 'crash', node: 'A' }] });
     expect(en).toContain('A watch wakes B.');
   });
 
   test('name only the links that a repair has changed', async () => {
-    const { en } = await tell('maelstrom-tree', { at: 3 * SECOND, do: [{ kind: 'cut', link: 'n0-n1' }] });
+    const { en } = await stepsOf('maelstrom-tree', { at: 3 * SECOND, do: [{ kind: 'cut', link: 'n0-n1' }] });
     expect(en.filter((step) => step.includes('repaired'))).toEqual([expect.stringContaining('The link n0–n1 is')]);
   });
 
   test('name the smaller side of a partition', async () => {
     const cuts = ['S1-S2', 'S1-S3', 'S1-S4', 'S1-S5'].map((link) => ({ link }));
-    const { en } = await tell('raft-election', { at: SECOND, do: [{ kind: 'partition', cuts }] });
+    const { en } = await stepsOf('raft-election', { at: SECOND, do: [{ kind: 'partition', cuts }] });
     expect(en[0]).toBe('S1 is cut off from the others.');
   });
 
   test('tell an action in both runs of a pair once', async () => {
-    const { en } = await tell('message-slow-subscriber', { at: SECOND, do: [{ kind: 'crash', node: 'mail' }] });
+    const { en } = await stepsOf('message-slow-subscriber', { at: SECOND, do: [{ kind: 'crash', node: 'mail' }] });
     expect(en.filter((text) => text.includes('crashes'))).toEqual(['mail crashes.']);
   });
 });
 
 describe('named steps', () => {
   test('join only the notes that agree in every other slot', async () => {
-    const { en } = await tell('raft-split-vote', {}, [
+    const { en } = await stepsOf('raft-split-vote', {}, [
       { note: 'raft.vote-refused-itself', says: '{node+} refuse {for}.' },
     ]);
     expect(en).toEqual(['S1, S2, S3 and S5 refuse S4.']);
   });
 
   test('can be a moment at which facts hold', async () => {
-    const { en } = await tell('raft-election', {}, [
+    const { en } = await stepsOf('raft-election', {}, [
       { facts: [{ kind: 'role', role: 'leader' }], says: '{node} leads.' },
     ]);
     expect(en).toEqual(['S4 leads.']);
@@ -135,19 +135,20 @@ describe('named steps', () => {
     ['balance-closed-loop', undefined],
     ['message-broadcast', undefined],
   ])('of %s tell A and B apart by more than a number', async (id, change) => {
-    const told = (await tell(id, change)).en.map((text) => text.replace(/^\[.\] |\b\d+/g, ''));
+    const told = (await stepsOf(id, change)).en.map((text) => text.replace(/^\[.\] |\b\d+/g, ''));
     expect(told).toEqual([...new Set(told)]);
   });
 
   test('give way to what happens next if one does not occur', async () => {
-    const { en, missing } = await tell('raft-election', {}, [{ note: 'raft.snapshot' }]);
+    const { en, missing } = await stepsOf('raft-election', {}, [{ note: 'raft.snapshot' }]);
     expect(missing).toEqual({ note: 'raft.snapshot' });
     expect(en).toContain('S1, S2, S3 and S5 vote for S4 in term 1.');
   });
 
   test('are not told of the same action at another time', async () => {
     const change: Suggestion = { do: [{ kind: 'drop', packet: 'S1.137' }] };
-    const firstAt = async (ms: number) => (await tell('raft-leader-crash', { ...change, at: ms * MILLISECOND })).en[0];
+    const firstAt = async (ms: number) =>
+      (await stepsOf('raft-leader-crash', { ...change, at: ms * MILLISECOND })).en[0];
     expect([await firstAt(2005), await firstAt(2003)]).toEqual([
       'The message with x ← 7 for S2 is lost.',
       'A message is dropped.',
@@ -155,33 +156,33 @@ describe('named steps', () => {
   });
 
   test('end where the picture shows the answer, also beyond a broken rule', async () => {
-    const { en, steps, answerAt } = await tellToAnswer('raft-small');
+    const { en, steps, answerAt } = await stepsToAnswer('raft-small');
     expect(en.at(-1)).toBe('S3 has a majority too: term 1 has two leaders.');
     expect(answerAt).toMatchObject(steps.at(-1)!.last);
   });
 });
 
-async function tellToAnswer(id: string, change?: Suggestion) {
+async function stepsToAnswer(id: string, change?: Suggestion) {
   const scenario = (await catalog.scenario(id))!;
   const answer = finish(
     answerSuggestion({ scenario: { ...scenario, ...(change && { suggestion: change }) }, registry }),
   );
-  const found = await tell(id, change);
+  const found = await stepsOf(id, change);
   return { ...found, ...endAtAnswer(found, [answer]) };
 }
 
 describe('the answer', () => {
   test('is at the end of the run if it quotes a count', async () => {
-    expect((await tellToAnswer('balance-round-robin')).answerAt?.time).toBe(10 * SECOND);
+    expect((await stepsToAnswer('balance-round-robin')).answerAt?.time).toBe(10 * SECOND);
   });
 
   test.each(['broker-last-will', 'routing-abilene', 'system-checkout'])('of %s is at the last step', async (id) => {
-    const { steps, answerAt } = await tellToAnswer(id);
+    const { steps, answerAt } = await stepsToAnswer(id);
     expect(answerAt).toMatchObject(steps.at(-1)!.last);
   });
 
   test('to a fault of the user in ongoing traffic is at the end of the run', async () => {
-    const { answerAt } = await tellToAnswer('balance-round-robin', {
+    const { answerAt } = await stepsToAnswer('balance-round-robin', {
       at: 2 * SECOND,
       do: [{ kind: 'crash', node: 'S2' }],
     });
@@ -189,7 +190,7 @@ describe('the answer', () => {
   });
 
   test('to a fault of the user is where the run comes to rest', async () => {
-    const { en, steps, answerAt } = await tellToAnswer('algorithm-echo', {
+    const { en, steps, answerAt } = await stepsToAnswer('algorithm-echo', {
       at: 10 * MILLISECOND,
       do: [{ kind: 'cut', link: 'n1-n2' }],
     });
@@ -232,7 +233,7 @@ test.each([
   ['routing-leak', 'West', 'customer before peer'],
   ['algorithm-go-back-n', 'B', 'out of order: discarded'],
 ])('a step of %s labels %s with the cause: %s', async (id, at, cause) => {
-  const { steps } = await tell(id);
+  const { steps } = await stepsOf(id);
   expect(steps.flatMap(({ labels }) => labels.map(({ node, text }) => [node, text.en]))).toContainEqual([at, cause]);
 });
 

@@ -11,7 +11,7 @@ import { isSameJson } from '../../core/util/canonical.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { FactWatch } from '../runs/facts.ts';
 import { deadlineAfter } from '../runs/run.ts';
-import { happeningsOf, type Happening } from './happenings.ts';
+import { observationsOf, type Observation } from './observations.ts';
 import { makeSteps, type Chosen } from './step.ts';
 import { slotsOf, valuesIn, wordingOf, type Sentences } from './wording.ts';
 
@@ -19,7 +19,7 @@ const EVENTS_MAX = 200_000;
 /** How far beyond the last step its like are sought. */
 const EVENTS_AFTER = 500;
 
-function hasSlots({ slots = {} }: NamedStep, { args }: Happening): boolean {
+function hasSlots({ slots = {} }: NamedStep, { args }: Observation): boolean {
   return Object.entries(slots).every(([slot, value]) => isSameJson(lookUp(args, slot) ?? null, value));
 }
 
@@ -36,8 +36,8 @@ class StepSearch {
   readonly #named: readonly NamedStep[];
   readonly #sentences: Sentences;
   readonly #facts: FactWatch;
-  /** The happenings so far of the step that is sought, which may need several. */
-  #members: Happening[] = [];
+  /** The observations so far of the step that is sought, which may need several. */
+  #members: Observation[] = [];
 
   constructor(kernel: Kernel, named: readonly NamedStep[], sentences: Sentences) {
     this.#named = named;
@@ -52,12 +52,12 @@ class StepSearch {
     return this.#named[this.chosen.length];
   }
 
-  see(event: TapeEvent, found: readonly Happening[]): void {
+  see(event: TapeEvent, found: readonly Observation[]): void {
     this.#facts.see(event);
     const step = this.sought;
     if (!step || event.time < (step.time ?? 0)) return;
     // A step that names no note is about the event itself.
-    const bare: Happening = { source: 'note', key: '', args: { node: event.node }, event };
+    const bare: Observation = { source: 'note', key: '', args: { node: event.node }, event };
     const matching =
       step.note === undefined ? [bare] : found.filter((each) => each.key === step.note && hasSlots(step, each));
     if (!matching[0] || (step.facts?.length && !this.#facts.allHold(step.facts))) return;
@@ -65,12 +65,12 @@ class StepSearch {
     const wording = step.says === undefined ? { ...wordingOf(first, this.#sentences), ...step } : step;
     if (wording.says === undefined && step.note === undefined) return;
     const same = ['form', ...slotsOf(wording).same];
-    const agrees = (other: Happening): boolean => valuesIn(other, same) === valuesIn(first, same);
+    const agrees = (other: Observation): boolean => valuesIn(other, same) === valuesIn(first, same);
     const { count = 1 } = step;
     this.#members.push(...matching.filter(agrees));
     if (this.#members.length < count) return;
     const keys = step.count === undefined ? listKeys(step, this.#sentences) : [];
-    const isLike = (other: Happening): boolean => keys.includes(other.key) && hasSlots(step, other) && agrees(other);
+    const isLike = (other: Observation): boolean => keys.includes(other.key) && hasSlots(step, other) && agrees(other);
     this.chosen.push({ run: step.in ?? null, members: [first, ...this.#members.slice(1, count)], wording, isLike });
     this.#members = [];
   }
@@ -105,10 +105,10 @@ export function* findNamed(
   const search = new StepSearch(kernel, named, sentences);
   let end = kernel.world.event + EVENTS_MAX;
   const notes = named.flatMap((step) => listKeys(step, sentences));
-  const happenings: Happening[] = [];
+  const observations: Observation[] = [];
   yield* replayUntil(kernel, deadlineAfter(from, tape.setup.scenario), (event) => {
-    const found = happeningsOf(event, kernel, notes);
-    happenings.push(...found);
+    const found = observationsOf(event, kernel, notes);
+    observations.push(...found);
     search.see(event, found);
     if (!search.sought) end = Math.min(end, event.event + EVENTS_AFTER);
     return event.event >= end;
@@ -116,5 +116,5 @@ export function* findNamed(
   const chosen = search.chosen.flatMap((step, at) =>
     hasOtherValues && (named[at]!.says ?? named[at]!.why ?? named[at]!.label) ? inGeneralWords(step, sentences) : step,
   );
-  return { steps: makeSteps(chosen, happenings, tape.setup, labels), missing: search.sought };
+  return { steps: makeSteps(chosen, observations, tape.setup, labels), missing: search.sought };
 }

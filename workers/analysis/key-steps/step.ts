@@ -1,4 +1,4 @@
-/** Makes key steps of chosen happenings: joins their like, words them, and lists what to light. */
+/** Makes key steps of chosen observations: joins their like, words them, and lists what to light. */
 import type { KeyStep } from '../../core/contract/key-steps.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import { shownArgs, type TapeEvent } from '../../core/model/event.ts';
@@ -6,25 +6,29 @@ import { wholeTopology } from '../../core/model/members.ts';
 import type { StepLabel, StepLabels, StepWording } from '../../core/model/presentation/key-steps.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { lookUp } from '../../core/util/names.ts';
-import type { Happening } from './happenings.ts';
+import type { Observation } from './observations.ts';
 import { generalSentences } from './sentences.ts';
 import { fillIn, nameOf, slotsOf, valuesIn } from './wording.ts';
 
-/** A step that is yet to be worded. `members` are the happenings that its sentence tells. */
-export type Chosen<Each extends Happening = Happening> = {
+/** A step that is yet to be worded. `members` are the observations that its sentence tells. */
+export type Chosen<Each extends Observation = Observation> = {
   readonly run: KeyStep['run'];
   readonly members: readonly [Each, ...Each[]];
   /** Without `says`, the step shows the caption of its note. */
   readonly wording: Partial<StepWording>;
-  /** Whether a later happening is of the same kind. */
+  /** Whether a later observation is of the same kind. */
   readonly isLike: (other: Each) => boolean;
 };
 
 /**
- * Adds the happenings of which the same sentence is true. A later action begins another part of the story.
+ * Adds the observations of which the same sentence is true. A later action begins another part of the story.
  * @param before the number of the event before which the step has to end
  */
-function joinLike<Each extends Happening>(chosen: Chosen<Each>, all: readonly Each[], before: number): readonly Each[] {
+function joinLike<Each extends Observation>(
+  chosen: Chosen<Each>,
+  all: readonly Each[],
+  before: number,
+): readonly Each[] {
   const { members, wording, isLike } = chosen;
   const { same, listed } = slotsOf(wording);
   if (listed.length === 0 || members.length > 1) return members;
@@ -42,14 +46,14 @@ function joinLike<Each extends Happening>(chosen: Chosen<Each>, all: readonly Ea
   return [...joined.values()];
 }
 
-/** Whether one step causes a part of another, as the news of a dead link makes its receivers compute their routes. */
-function leadsTo(causes: readonly Happening[], effects: readonly Happening[]): boolean {
+/** Whether one step causes a part of another, as the announcement of a dead link makes its receivers compute their routes. */
+function leadsTo(causes: readonly Observation[], effects: readonly Observation[]): boolean {
   const events = new Set<unknown>(causes.map(({ event }) => event.event));
   return effects.some(({ event }) => events.has(event.cause));
 }
 
 /** If the nodes of a step pass a message on among themselves: the message by which each has first heard. */
-function findFlood(members: readonly Happening[]): TapeEvent['input'][] | undefined {
+function findFlood(members: readonly Observation[]): TapeEvent['input'][] | undefined {
   const receivers = new Set(members.map(({ event }) => event.node));
   const informed = new Set<unknown>();
   const firsts = [];
@@ -63,7 +67,7 @@ function findFlood(members: readonly Happening[]): TapeEvent['input'][] | undefi
 }
 
 /** What the stage highlights for a step. */
-function litBy(members: readonly Happening[], { nodes, links }: Topology) {
+function litBy(members: readonly Observation[], { nodes, links }: Topology) {
   const parts = findFlood(members) ?? members.flatMap(({ event }) => [event.input, ...event.effects]);
   const named = new Set<unknown>([
     ...members.flatMap(({ args, event }) => [event.node, ...Object.values(args).flat()]),
@@ -76,33 +80,37 @@ function litBy(members: readonly Happening[], { nodes, links }: Topology) {
   };
 }
 
-function captionOf({ source, key, args }: Happening): Pick<KeyStep, 'sentence' | 'reason'> {
+function captionOf({ source, key, args }: Observation): Pick<KeyStep, 'sentence' | 'reason'> {
   const text = (name: string) => ({ key: name, args: shownArgs(args) });
   if (source !== 'check') return { sentence: text(`${key}.sentence`), reason: text(`${key}.why`) };
   return { sentence: text(String(args['sentence'] ?? `invariant.${String(args['invariant'])}.broken`)), reason: null };
 }
 
 /** A change of settings also carries its interventions, which the page tells in the words of its inspector. */
-function sentenceOf(says: StepWording['says'], members: readonly Happening[], topology: Topology): KeyStep['sentence'] {
+function sentenceOf(
+  says: StepWording['says'],
+  members: readonly Observation[],
+  topology: Topology,
+): KeyStep['sentence'] {
   const text = fillIn(says, members, topology);
   if (says !== generalSentences['action.configure']?.says) return text;
   const changes = members.flatMap(({ event: { input } }) => ('intervention' in input ? input.intervention.do : []));
   return { ...text, changes: changes.filter((each) => each.kind === 'configure') };
 }
 
-/** The label at a happening's node: the step's `own`, or else that of its note. */
-function labelOf(happening: Happening, own: StepLabel | undefined, labels: StepLabels, topology: Topology) {
-  const { args, event } = happening;
-  const declared = own ?? lookUp(labels, nameOf(happening));
+/** The label at an observation's node: the step's `own`, or else that of its note. */
+function labelOf(observation: Observation, own: StepLabel | undefined, labels: StepLabels, topology: Topology) {
+  const { args, event } = observation;
+  const declared = own ?? lookUp(labels, nameOf(observation));
   const [en, zh = en] = (typeof declared === 'function' ? declared(args, event.process) : declared) ?? [''];
   if (!en || typeof args['node'] !== 'string') return [];
-  return { node: args['node'], event: event.event, text: fillIn({ en, zh }, [happening], topology) };
+  return { node: args['node'], event: event.event, text: fillIn({ en, zh }, [observation], topology) };
 }
 
 const placeOf = ({ event, time }: TapeEvent): KeyStep['first'] => ({ event, time });
 
 /** @param chosen of one run, in the order of its events */
-export function makeSteps<Each extends Happening>(
+export function makeSteps<Each extends Observation>(
   chosen: readonly Chosen<Each>[],
   all: readonly Each[],
   setup: Setup,

@@ -14,7 +14,7 @@ import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { DETECTION_SETTLINGS, isIdle } from '../answer/two-runs.ts';
 import { deadlineAfter, runTo } from '../runs/run.ts';
-import { happeningsOf } from './happenings.ts';
+import { observationsOf } from './observations.ts';
 import { asEarlierAction, asScripted, describeStart, describeStop } from './sentences.ts';
 import { makeSteps } from './step.ts';
 import { CONDITION_WEIGHTS, weigher } from './weights.ts';
@@ -51,7 +51,7 @@ function* readEvents(kernel: Kernel, sentences: Sentences, from: Nanoseconds, to
   const events: Worded[] = [];
   yield* replayUntil(kernel, Math.min(to, Math.max(nextLook, from + DETECTION_SETTLINGS * settling)), (event) => {
     if (isOver()) return true;
-    for (const each of happeningsOf(event, kernel)) events.push(withWording(each, sentences));
+    for (const each of observationsOf(event, kernel)) events.push(withWording(each, sentences));
     return event.event >= lastEvent || world.violations.length > violations;
   });
   return events;

@@ -1,4 +1,4 @@
-/** Fills in the sentence of a step, and decides which happenings one sentence can speak of. */
+/** Fills in the sentence of a step, and decides which observations one sentence can speak of. */
 import { shownArgs } from '../../core/model/event.ts';
 import { formatFigure } from '../../core/model/presentation/answer.ts';
 import type { InEachLanguage } from '../../core/model/presentation/language.ts';
@@ -7,7 +7,7 @@ import { textInLanguage, type LessonText } from '../../core/model/presentation/l
 import { fillTemplate, listSlots } from '../../core/model/presentation/template.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { lookUp } from '../../core/util/names.ts';
-import type { Happening } from './happenings.ts';
+import type { Observation } from './observations.ts';
 import { generalSentences } from './sentences.ts';
 
 export type Sentences = NonNullable<FamilySteps['sentences']>;
@@ -15,21 +15,21 @@ type Language = keyof InEachLanguage;
 
 const LISTED_MAX = 5;
 
-/** The key of a happening's sentence: `KEY_FORM` if it has a form, which may say the opposite of the plain note. */
-export const nameOf = ({ key, args: { form } }: Pick<Happening, 'key' | 'args'>): string =>
+/** The key of an observation's sentence: `KEY_FORM` if it has a form, which may say the opposite of the plain note. */
+export const nameOf = ({ key, args: { form } }: Pick<Observation, 'key' | 'args'>): string =>
   typeof form === 'string' ? `${key}_${form}` : key;
 
 /** Undefined for a note that is told by its caption. A protocol may give the reason for a loss. */
-export function wordingOf(happening: Happening, sentences: Sentences): StepWording | undefined {
-  const { source, key, args } = happening;
-  const name = nameOf(happening);
+export function wordingOf(observation: Observation, sentences: Sentences): StepWording | undefined {
+  const { source, key, args } = observation;
+  const name = nameOf(observation);
   if (source === 'note') return lookUp(sentences, name);
   const general = generalSentences[name] ?? generalSentences[key];
   const why = lookUp(sentences, `${source}_${String(args['form'])}`)?.says;
   return general && why ? { ...general, why } : general;
 }
 
-/** The slots in which the happenings of one step agree, and those whose values are listed. */
+/** The slots in which the observations of one step agree, and those whose values are listed. */
 export function slotsOf({ says = '', why = '' }: Partial<StepWording>): { same: string[]; listed: string[] } {
   const texts = [says, why].flatMap((text) => [textInLanguage('en', text), textInLanguage('zh', text)]);
   const slots = texts.flatMap(listSlots);
@@ -39,20 +39,20 @@ export function slotsOf({ says = '', why = '' }: Partial<StepWording>): { same: 
   };
 }
 
-/** A happening with its short sentence, if it has one. Its `kind` is that sentence, or else its key and form. */
-export type Worded = Happening & { readonly wording: StepWording | undefined; readonly kind: string };
+/** An observation with its short sentence, if it has one. Its `kind` is that sentence, or else its key and form. */
+export type Worded = Observation & { readonly wording: StepWording | undefined; readonly kind: string };
 
-export function withWording(happening: Happening, sentences: Sentences): Worded {
-  const { source, key, args, event } = happening;
-  const wording = wordingOf(happening, sentences);
+export function withWording(observation: Observation, sentences: Sentences): Worded {
+  const { source, key, args, event } = observation;
+  const wording = wordingOf(observation, sentences);
   // The notes of a user's code carry their key in `args`.
   const variant = args['en' in args ? 'key' : 'form'] ?? '';
   const kind = wording ? textInLanguage('en', wording.says) : `${key} ${String(variant)}`;
   return { source, key, args, event, wording, kind };
 }
 
-/** The values of some slots as one text, by which happenings are compared. */
-export function valuesIn({ args }: Happening, slots: readonly string[]): string {
+/** The values of some slots as one text, by which observations are compared. */
+export function valuesIn({ args }: Observation, slots: readonly string[]): string {
   return JSON.stringify(slots.map((slot) => lookUp(args, slot)));
 }
 
@@ -85,7 +85,7 @@ function listText(items: readonly string[], { nodes }: Topology): InEachLanguage
 /** Fills a text's slots with the values of all `members`. A slot that they lack stays in braces, so that tests see it. */
 export function fillIn(
   text: LessonText,
-  members: readonly Pick<Happening, 'args'>[],
+  members: readonly Pick<Observation, 'args'>[],
   topology: Topology,
 ): InEachLanguage {
   const names = namesIn(topology);

@@ -77,12 +77,12 @@ export function writeDiff(diff: readonly string[]): Markup {
 function writeFixes(spot: Spot, sentences: Sentences, text: Text, language: Language): Markup {
   const { fixes: [best] = [], rejected = [] } = spot;
   const worse = rejected.find(({ verdict }) => verdict === 'worse');
-  const tell = (kind: 'fix' | 'worse', fix: Fix): Markup => {
+  const describe = (kind: 'fix' | 'worse', fix: Fix): Markup => {
     const words = text(`report.${kind}`, { title: fix.title[language], gain: sentences.gain(spot, fix) });
     return markup`<p class="${kind}"><b>${words}</b> ${fix.note[language]}</p>`;
   };
   const none = spot.fixes !== undefined && isFixable(spot) && markup`<p>${text('report.fix.none')}</p>`;
-  return markup`${best ? markup`${tell('fix', best)}${writeDiff(best.diff)}` : none}${worse ? tell('worse', worse) : null}`;
+  return markup`${best ? markup`${describe('fix', best)}${writeDiff(best.diff)}` : none}${worse ? describe('worse', worse) : null}`;
 }
 
 function describeLate(spots: readonly Spot[], text: Text): string | false {

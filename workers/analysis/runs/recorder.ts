@@ -3,7 +3,7 @@ import type { GroupRecord, RunRecord, UnitsRecord } from '../../core/contract/ef
 import { namedGroups } from '../../core/kernel/accounts.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import type { UnitsFate } from '../../core/model/work/account.ts';
+import type { UnitsOutcome } from '../../core/model/work/account.ts';
 import { deadlineOf } from '../../core/model/work/judge.ts';
 import { stateOfOpen } from '../../core/model/work/reading.ts';
 import { joinGroups } from './effect/effect.ts';
@@ -15,10 +15,10 @@ export type Period = { readonly from: Nanoseconds; readonly to: Nanoseconds };
 /** Counts the units that are under way at some time in a period. */
 function startCounting({ from, to }: Period) {
   const counters = new Map<string, UnitsCounter>();
-  const listener = (fate: Omit<UnitsFate, 'key' | 'place'>): void => {
-    if (fate.since >= to || fate.time < from) return;
-    if (!counters.has(fate.group)) counters.set(fate.group, new UnitsCounter());
-    counters.get(fate.group)!.add(fate);
+  const listener = (outcome: Omit<UnitsOutcome, 'key' | 'place'>): void => {
+    if (outcome.since >= to || outcome.time < from) return;
+    if (!counters.has(outcome.group)) counters.set(outcome.group, new UnitsCounter());
+    counters.get(outcome.group)!.add(outcome);
   };
   return { listener, counters, unitsOf: (group: string): UnitsRecord => counters.get(group)?.record ?? noUnits };
 }

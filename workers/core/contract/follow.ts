@@ -6,11 +6,11 @@ import type { StageView } from '../model/presentation/stage-view.ts';
 import type { MainRequest } from '../model/presentation/tracer.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { NodeId } from '../model/topology.ts';
-import type { UnitsFate } from '../model/work/account.ts';
+import type { UnitsOutcome } from '../model/work/account.ts';
 import type { KeySteps, StepText } from './key-steps.ts';
 
 /** A unit's name, which holds in other branches too. `account` is an index into the run's accounts of work. */
-export type UnitName = Pick<UnitsFate, 'key' | 'since'> & { readonly account: number };
+export type UnitName = Pick<UnitsOutcome, 'key' | 'since'> & { readonly account: number };
 
 /** `harmed` is a typical one of those that were late, or else of those that failed. A `lost` one had been confirmed. */
 export type Example = 'slowest' | 'typical' | 'failed' | 'harmed' | 'overdue' | 'lost';
@@ -40,7 +40,7 @@ export type Followed = KeySteps & {
   readonly unit: UnitName;
   /** The intervention that has sent it. */
   readonly sentBy?: AddressedIntervention;
-  readonly outcome: UnitsFate['how'];
+  readonly outcome: UnitsOutcome['how'];
   readonly delay: Nanoseconds;
   readonly verdict: InEachLanguage;
   readonly reasons: readonly StepText[];

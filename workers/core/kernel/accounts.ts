@@ -138,7 +138,7 @@ export class AccountFold implements Fold<Kept> {
   readonly isNeededAbove: boolean;
   /** These hear of each unit that ends. */
   readonly listeners = new Set<WorkListener>();
-  readonly #tell: WorkListener = (fate) => this.listeners.forEach((listener) => listener(fate));
+  readonly #notify: WorkListener = (outcome) => this.listeners.forEach((listener) => listener(outcome));
   readonly #scenario: Scenario;
   readonly #timetable: readonly TimedWork[];
   readonly #rules: AccountRules;
@@ -186,7 +186,7 @@ export class AccountFold implements Fold<Kept> {
   }
 
   step(kept: Kept, event: TapeEvent): Kept {
-    const listener = this.listeners.size > 0 ? this.#tell : undefined;
+    const listener = this.listeners.size > 0 ? this.#notify : undefined;
     this.#countUnheard(kept, event.time - 1, listener);
     this.#countTimetable(kept, event.time, listener);
     const work = new AccountDraft(kept.account, this.#rules, event.time, event.node, listener);

@@ -1,5 +1,5 @@
 /** A process's disk, and the operating system's page cache in front of it. */
-import type { DiskFate } from '../model/intervention.ts';
+import type { DiskAfterCrash } from '../model/intervention.ts';
 import { SECOND, type Nanoseconds } from '../model/time.ts';
 import type { Json } from '../util/json.ts';
 import type { ProcessRecord } from './world.ts';
@@ -25,13 +25,13 @@ export function syncDisk(process: ProcessRecord): void {
 }
 
 /**
- * Applies a crash to a process's disk. `fate` decides whether all writes survive, only the synced ones, or the disk is
+ * Applies a crash to a process's disk. `disk` decides whether all writes survive, only the synced ones, or the disk is
  * lost.
  */
-export function crashDisk(process: ProcessRecord, fate: DiskFate, now: Nanoseconds): void {
-  if (fate === 'kept') return;
+export function crashDisk(process: ProcessRecord, disk: DiskAfterCrash, now: Nanoseconds): void {
+  if (disk === 'kept') return;
   writeBack(process, now);
-  process.disk = fate === 'lost' ? afterLoss(process) : process.synced;
+  process.disk = disk === 'lost' ? afterLoss(process) : process.synced;
   syncDisk(process);
 }
 

@@ -90,7 +90,7 @@ describe('cutting a link changes no luck anywhere else', () => {
       errand(index * 20 * MILLISECOND, node, { do: 'send', to, bytes: 9, link }),
     );
   const workload = [...every('a', 'b', 'a-b'), ...every('b', 'c', 'b-c'), ...every('c', 'a', 'c-a')];
-  const fates = (events: readonly TapeEvent[], sender: string) =>
+  const outcomes = (events: readonly TapeEvent[], sender: string) =>
     [...arrivals(events), ...drops(events)].filter(({ packet }) => packet.startsWith(`${sender}.`));
 
   test('what crosses other links is lost, delayed and doubled as before', () => {
@@ -100,13 +100,13 @@ describe('cutting a link changes no luck anywhere else', () => {
       workload,
       actions([90 * MILLISECOND, { kind: 'cut', link: 'a-b' }], [300 * MILLISECOND, { kind: 'restore', link: 'a-b' }]),
     ).events;
-    expect(fates(cut, 'b')).toEqual(fates(events, 'b'));
-    expect(fates(cut, 'c')).toEqual(fates(events, 'c'));
-    expect(fates(cut, 'a')).not.toEqual(fates(events, 'a'));
+    expect(outcomes(cut, 'b')).toEqual(outcomes(events, 'b'));
+    expect(outcomes(cut, 'c')).toEqual(outcomes(events, 'c'));
+    expect(outcomes(cut, 'a')).not.toEqual(outcomes(events, 'a'));
   });
 
   test('on the link itself, each packet after the healing has the luck that it had', () => {
-    const late = (events: readonly TapeEvent[]) => fates(events, 'a').filter(({ time }) => time > 400 * MILLISECOND);
+    const late = (events: readonly TapeEvent[]) => outcomes(events, 'a').filter(({ time }) => time > 400 * MILLISECOND);
     const cut = actions(
       [90 * MILLISECOND, { kind: 'cut', link: 'a-b' }],
       [300 * MILLISECOND, { kind: 'restore', link: 'a-b' }],

@@ -4,7 +4,7 @@
  */
 import type { ClockError } from '../model/clock.ts';
 import type { Effect } from '../model/event.ts';
-import type { Cut, DiskFate, Intervention } from '../model/intervention.ts';
+import type { Cut, DiskAfterCrash, Intervention } from '../model/intervention.ts';
 import { sortedEntries, type Json, type JsonObject } from '../util/json.ts';
 import type { PacketId } from '../model/packet.ts';
 import type { Nanoseconds } from '../model/time.ts';
@@ -222,7 +222,7 @@ export class InterventionRunner {
 
   // ── nodes ──
 
-  #crash(id: NodeId, disk: DiskFate): void {
+  #crash(id: NodeId, disk: DiskAfterCrash): void {
     const world = this.#world;
     const index = findNode(world, id);
     const node = world.nodes[index];
@@ -243,7 +243,7 @@ export class InterventionRunner {
   }
 
   /** Ends a node's processes: their states and timers are lost, and `disk` decides what remains on the disk. */
-  #takeDown(index: number, disk: DiskFate): void {
+  #takeDown(index: number, disk: DiskAfterCrash): void {
     const world = this.#world;
     const node = world.nodes[index]!;
     endShutdown(world, index);

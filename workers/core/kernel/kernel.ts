@@ -394,8 +394,8 @@ export class Kernel {
     const process = handled.process === null ? null : world.processes[handled.process]!;
     const event: TapeEvent = recordOf(world.event++, world.time, cause, by, process?.name ?? null, handled);
     world.passedUntil = -1;
-    const mayTellStory = process && !this.setup.isUnwatched && world.storyEnd !== world.time;
-    if (mayTellStory && tellsStory(process, event)) world.storyEnd = world.time;
+    const mayExtendStory = process && !this.setup.isUnwatched && world.storyEnd !== world.time;
+    if (mayExtendStory && hasNotableNote(process, event)) world.storyEnd = world.time;
     this.folds.step(world, event, this.worldView);
     if (process?.state !== undefined) {
       if (this.detail.views) Object.assign(event, { view: processView(process) });
@@ -423,7 +423,7 @@ function recordOf(
     : { event, time, cause, node, process, by, input, effects };
 }
 
-function tellsStory({ entry: { view } }: ProcessRecord, { effects }: TapeEvent): boolean {
+function hasNotableNote({ entry: { view } }: ProcessRecord, { effects }: TapeEvent): boolean {
   for (const effect of effects) {
     if (effect.kind === 'note' && (view.notes[effect.key]?.weight ?? 0) >= STORY_WEIGHT) return true;
   }

@@ -243,11 +243,11 @@ describe('chance', () => {
   test('a packet and its copy are lost by draws of their own', () => {
     const { events } = runCouriers(ab({ duplication: 1, loss: 0.5 }), [many]);
     const lost = new Set(drops(events).map((drop) => drop.packet));
-    const fates = Array.from(
+    const outcomes = Array.from(
       { length: 400 },
       (_, index) => `${lost.has(`a.${index + 1}`)} ${lost.has(`a.${index + 1}.1`)}`,
     );
-    expect(new Set(fates).size).toBe(4);
+    expect(new Set(outcomes).size).toBe(4);
   });
 
   test('a packet that comes over the same link again has another luck', () => {

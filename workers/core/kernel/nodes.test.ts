@@ -1,13 +1,13 @@
 // Nodes: "A node has volatile state, a disk that survives a crash (or is lost)"; nobody learns of a failure for free.
 import { describe, expect, test } from 'vitest';
-import type { DiskFate } from '../model/intervention.ts';
+import type { DiskAfterCrash } from '../model/intervention.ts';
 import type { WorkloadRequest } from '../model/scenario.ts';
 import { MILLISECOND, SECOND } from '../model/time.ts';
 import { arrivals, courierAt, errand, runCouriers } from '../../dev/testing/courier.ts';
 import { actions, lineOf } from '../../dev/testing/small.ts';
 
 const line = lineOf(['a', 'b', 'c']);
-const crash = (disk?: DiskFate) => ({ kind: 'crash', node: 'b', ...(disk && { disk }) }) as const;
+const crash = (disk?: DiskAfterCrash) => ({ kind: 'crash', node: 'b', ...(disk && { disk }) }) as const;
 const restart = { kind: 'restart', node: 'b' } as const;
 
 describe('a crash', () => {
@@ -43,9 +43,9 @@ describe('a crash', () => {
 
   describe('where something was written and not synced', () => {
     const write = (time: number, value: number, synced = true) => errand(time, 'b', { do: 'persist', value, synced });
-    const disks = (workload: readonly WorkloadRequest[], ...fates: readonly (DiskFate | undefined)[]) =>
-      fates.map(
-        (fate) => courierAt(runCouriers(line, workload, actions([10, crash(fate)], [20, restart])).kernel, 'b').disk,
+    const disks = (workload: readonly WorkloadRequest[], ...afterCrashes: readonly (DiskAfterCrash | undefined)[]) =>
+      afterCrashes.map(
+        (disk) => courierAt(runCouriers(line, workload, actions([10, crash(disk)], [20, restart])).kernel, 'b').disk,
       );
 
     test('keeps it when the process alone crashed, and loses it when the power failed', () => {

@@ -22,7 +22,7 @@ function taped(id: string): { readonly kernel: Kernel; readonly events: readonly
   return { kernel, events };
 }
 
-function tellsOf(kernel: Kernel): { readonly delays: Delays; readonly delivery: Track; readonly throughput: Track } {
+function chartsOf(kernel: Kernel): { readonly delays: Delays; readonly delivery: Track; readonly throughput: Track } {
   const { tracks = [], delays } = kernel.folds.chartReading(kernel.world, kernel.worldView);
   return {
     delays: delays!,
@@ -38,7 +38,7 @@ describe.each(['routing-abilene', 'raft-chaos', 'message-raft-over-tcp', 'balanc
   'the traffic of %s',
   (id) => {
     const { kernel, events } = taped(id);
-    const { delays, delivery, throughput } = tellsOf(kernel);
+    const { delays, delivery, throughput } = chartsOf(kernel);
     const arrived = events.flatMap(({ time, input }) =>
       input.kind === 'receive' && input.link !== null ? [{ time, ...input }] : [],
     );
@@ -110,5 +110,5 @@ test('a wait at a paused node is no queueing on a link', () => {
   const interventions = [at(SECOND / 10, { kind: 'pause', node: 'LB', for: SECOND })];
   const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions });
   while (kernel.step(1.2 * SECOND));
-  expect(tellsOf(kernel).delays.finding.args).toMatchObject({ form: 'propagation' });
+  expect(chartsOf(kernel).delays.finding.args).toMatchObject({ form: 'propagation' });
 });

@@ -124,7 +124,7 @@ export interface Headline<Memory extends Json = Json> {
   readonly hasDeadLetters?: (scenario: Scenario, group: string) => boolean;
   /** The display name of a group of clients or consumers that is measured separately. */
   readonly groupName?: (scenario: Scenario, group: string) => string;
-  /** The requests whose fate is known before the run, in order of time. */
+  /** The requests whose outcome is known before the run, in order of time. */
   readonly timetable?: (scenario: Scenario) => readonly TimedWork[];
   /** Which events `observe` is called for, besides all interventions. */
   readonly on: readonly Trigger[];

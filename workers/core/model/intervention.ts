@@ -14,7 +14,7 @@ export type Cut = { readonly link: LinkId; readonly position?: number; readonly 
  * What a crash leaves on a node's disk. `kept` (a process crash, the default): all writes. `synced` (a power failure):
  * only flushed writes. `lost`: nothing.
  */
-export type DiskFate = 'kept' | 'synced' | 'lost';
+export type DiskAfterCrash = 'kept' | 'synced' | 'lost';
 
 /**
  * A change to the topology. `from` selects one direction of a link by its sending end; without `from` both directions
@@ -49,7 +49,7 @@ export type Intervention =
   | { readonly kind: 'restore'; readonly link: LinkId }
   | { readonly kind: 'partition'; readonly cuts: readonly Cut[] }
   | { readonly kind: 'heal'; readonly links: readonly LinkId[] }
-  | { readonly kind: 'crash'; readonly node: NodeId; readonly disk?: DiskFate }
+  | { readonly kind: 'crash'; readonly node: NodeId; readonly disk?: DiskAfterCrash }
   /** Stops a node gracefully, as SIGTERM does: its processes may finish their work first. */
   | { readonly kind: 'stop'; readonly node: NodeId }
   /** Starts a node that is down. A node that is still stopping starts as soon as it has stopped. */

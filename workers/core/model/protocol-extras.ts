@@ -85,7 +85,7 @@ export interface Shutdown<Config, State, Message, Timer extends string> {
    */
   readonly needsStop?: (state: State, config: Config) => boolean;
   /**
-   * Sends what the operating system still sends after a process crash while the machine keeps running (`DiskFate`
+   * Sends what the operating system still sends after a process crash while the machine keeps running (`DiskAfterCrash`
    * 'kept'), such as TCP resets.
    * @param state the process's last state
    */

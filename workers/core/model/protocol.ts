@@ -18,7 +18,7 @@ import type { ProcessSpec, Scenario } from './scenario.ts';
 import type { Table } from '../util/table.ts';
 import type { Nanoseconds } from './time.ts';
 import type { LinkId, NodeId, Topology } from './topology.ts';
-import type { ResultTeller } from './result.ts';
+import type { ResultDescriber } from './result.ts';
 import type { Trials } from './trials.ts';
 import type { AnyProtocolView, ProtocolView } from './presentation/appearance.ts';
 import type { Roster } from './members.ts';
@@ -246,7 +246,7 @@ export interface ProtocolEntry {
    */
   atLoad?(config: JsonObject, load: number): JsonObject | null;
   /** The sentence with which the answer to a change begins. */
-  readonly result?: ResultTeller;
+  readonly result?: ResultDescriber;
   /** Why the protocol cannot serve, as far as its own state says. */
   readonly conditions?: ConditionFinder;
   readonly trials?: Trials;
@@ -336,7 +336,7 @@ export interface EntryDefinition<
   Message,
   Timer extends string,
 > extends Partial<Omit<ProtocolEntry, 'protocol' | 'view' | 'bytes' | 'charts' | 'lowerLayers' | 'result'>> {
-  readonly result?: NoInfer<ResultTeller<State>>;
+  readonly result?: NoInfer<ResultDescriber<State>>;
   readonly settings: S;
   readonly requests?: R;
   readonly lowerLayers?: (config: NoInfer<ConfigOf<S>>, nodes: readonly NodeId[]) => readonly ProcessSpec[];

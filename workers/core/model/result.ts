@@ -19,4 +19,7 @@ export type RunEnd<State = unknown> = {
  * Says in a protocol's own terms how the run with a change ends, against the run without it. Given the same run twice,
  * it says that the result holds, or gives null.
  */
-export type ResultTeller<State = unknown> = (changed: RunEnd<State>, without: RunEnd<State>) => AnswerSentence | null;
+export type ResultDescriber<State = unknown> = (
+  changed: RunEnd<State>,
+  without: RunEnd<State>,
+) => AnswerSentence | null;

@@ -39,17 +39,17 @@ class Messages {
     const ordered = events.map((event) => ({ event, sum: sumOf(event) })).toSorted((a, b) => a.sum - b.sum);
     for (const { event } of ordered) {
       const before = latest.get(event.host);
-      const news = [...event.clock].flatMap(([other, count]) => {
+      const learnt = [...event.clock].flatMap(([other, count]) => {
         if (other === event.host || count <= (before?.clock.get(other) ?? 0)) return [];
         if (!named.has(`${other} ${count}`)) missing.add(`${other} ${count}`);
         return named.get(`${other} ${count}`) ?? [];
       });
-      const step = 1 + [before, ...news].reduce((most, one) => Math.max(most, steps.get(one) ?? 0), first);
+      const step = 1 + [before, ...learnt].reduce((most, one) => Math.max(most, steps.get(one) ?? 0), first);
       steps.set(event, step);
       latest.set(event.host, event);
       this.#steps = Math.max(this.#steps, step);
       // An event that another new event already includes was learnt through that event.
-      const senders = news.filter((one) => !news.some((other) => other !== one && knows(other, one)));
+      const senders = learnt.filter((one) => !learnt.some((other) => other !== one && knows(other, one)));
       for (const sender of senders) this.#send(sender, event, steps.get(sender) ?? first);
     }
     this.missing += missing.size;

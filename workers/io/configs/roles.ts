@@ -84,7 +84,7 @@ export function findRoleOfWord(word: string): KindName | null | undefined {
   return stores.find((store) => store.word.test(word))?.kind ?? (PROXY.test(word) ? 'balancer' : undefined);
 }
 
-function tellsRole(name: string): boolean {
+function namesRole(name: string): boolean {
   const isStore = stores.some(({ word }) => name.split('_').some((each) => word.test(each)));
   return isStore || [TOOL, JOB, PROXY].some((known) => known.test(name));
 }
@@ -97,7 +97,7 @@ function nameImage({ image, name }: Pick<Container, 'image' | 'name'>): string {
   const variable = /^\$\{?(\w+?)(_image)?\b/.exec(own)?.[1];
   if (variable === undefined) return own;
   // The value of a variable is not known, so `${REDIS_IMAGE}` tells the role, or else the container's name.
-  return tellsRole(variable) ? variable : name.toLowerCase();
+  return namesRole(variable) ? variable : name.toLowerCase();
 }
 
 export const isTool = (container: Container): boolean =>

@@ -28,7 +28,7 @@ export function shortened(label: string): string {
 }
 
 /** A text that is the same on every node (`Router`) is a type, not a name. */
-function tellsApart(nodes: readonly Attributes[], name: string): boolean {
+function distinguishes(nodes: readonly Attributes[], name: string): boolean {
   const [first] = nodes;
   const text = first && textOf(first, name);
   return nodes.length < 2 || nodes.some((node) => textOf(node, name) !== text);
@@ -40,7 +40,7 @@ function tellsApart(nodes: readonly Attributes[], name: string): boolean {
  */
 export function namesOf(nodes: readonly Attributes[], ids: readonly string[]): readonly NodeNames[] {
   const names = new Set(nodes.flatMap(({ own }) => [...own.keys()].filter((name) => otherLabels.test(name))));
-  const known = [...labels, ...[...names].slice(0, labels.length)].filter((name) => tellsApart(nodes, name));
+  const known = [...labels, ...[...names].slice(0, labels.length)].filter((name) => distinguishes(nodes, name));
   return nodes.map((node, at) => {
     const label = known.map((name) => textOf(node, name)).find((text) => text !== null) ?? ids[at] ?? '';
     const name = textOf(node, 'name');

@@ -55,10 +55,10 @@ export function planDesign(action: Intervention, { scenario, interventions, regi
   expandShort(source.document, registry);
   const drawing = { kind: 'source', source, rerun: true } as const;
   if (!renumbered) return { edit: { kind: 'draw', do: drawing } };
-  return { edit: { kind: 'draw', do: { ...drawing, renumbered } }, says: tellRemoval(form, renumbered) };
+  return { edit: { kind: 'draw', do: { ...drawing, renumbered } }, says: describeRemoval(form, renumbered) };
 }
 
-function tellRemoval({ instances }: ShortForm, renumbered: Renumbered): NonNullable<Plan['says']> {
+function describeRemoval({ instances }: ShortForm, renumbered: Renumbered): NonNullable<Plan['says']> {
   const changed = Object.entries(renumbered).filter(([old]) => instances.some(({ id }) => id === old));
   const gone = changed.flatMap(([old, now]) => (now ? [] : old));
   const moves = changed.flatMap(([old, now]) => (now ? `${old} → ${now}` : []));

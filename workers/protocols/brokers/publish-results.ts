@@ -1,9 +1,12 @@
 /** What a broker's client tells an application that waits for its publishes. */
 import type { ConfigOf } from '../../core/model/setting.ts';
-import type { BrokerCall, PublishNews } from '../shared/layers/application.ts';
+import type { BrokerCall, PublishReport } from '../shared/layers/application.ts';
 import type { applicationSettings } from './workload.ts';
 
-type Client = { readonly config: ConfigOf<typeof applicationSettings>; tell(layer: string, news: PublishNews): void };
+type Client = {
+  readonly config: ConfigOf<typeof applicationSettings>;
+  tell(layer: string, notice: PublishReport): void;
+};
 
 export function reportNumber(self: Client, call: BrokerCall, number: number): void {
   if (call.kind !== 'publish' || call.ref === undefined) return;

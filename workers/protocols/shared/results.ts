@@ -1,7 +1,7 @@
 /** Results that several protocols have: a leader, a lock, or a figure that their users care about. */
 import { formatFigure, type AnswerSentence } from '../../core/model/presentation/answer.ts';
 import type { MetricName } from '../../core/model/presentation/texts.ts';
-import type { ResultTeller, RunEnd } from '../../core/model/result.ts';
+import type { ResultDescriber, RunEnd } from '../../core/model/result.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 
 export function nodesInRole({ running }: RunEnd, ...roles: readonly string[]): NodeId[] {
@@ -9,7 +9,7 @@ export function nodesInRole({ running }: RunEnd, ...roles: readonly string[]): N
 }
 
 /** Who has a position that only one node should have. Null if nobody has it in either run. */
-export function tellHolder(
+export function describeHolder(
   position: 'leader' | 'primary' | 'lock',
   nodes: readonly NodeId[],
   before: readonly NodeId[],
@@ -20,7 +20,7 @@ export function tellHolder(
 }
 
 /** Tells the first of these metrics that differs, in the sentence `answer.metric.NAME`. */
-export function metricResult(...names: readonly MetricName[]): ResultTeller {
+export function metricResult(...names: readonly MetricName[]): ResultDescriber {
   return (changed, without) => {
     const sentences = names.flatMap((name): AnswerSentence[] => {
       const [now, before] = [changed, without].map(({ metric }) => formatFigure(name, metric(name) ?? 0));
@@ -33,7 +33,7 @@ export function metricResult(...names: readonly MetricName[]): ResultTeller {
 }
 
 /** For a protocol in which every message passes one broker: its failure explains all else. */
-export function singleBrokerResult<State>(otherwise: ResultTeller<State>): ResultTeller<State> {
+export function singleBrokerResult<State>(otherwise: ResultDescriber<State>): ResultDescriber<State> {
   return (changed, without) => {
     const [broker, second] = without.running.filter(({ view }) => view.glyph === 'broker');
     const isServing = changed.running.some(({ view }) => view.glyph === 'broker');

@@ -15,7 +15,7 @@ const links = [
 ] as const;
 const view = (role: string, currentTerm: number): View => ({ glyph: 'disc', role, numbers: { currentTerm } });
 
-type Happening = {
+type ScriptedEvent = {
   readonly time: number;
   readonly node?: string;
   readonly view?: View;
@@ -23,8 +23,8 @@ type Happening = {
 };
 
 /** Three nodes in a triangle, all followers of term 1. */
-function story(happenings: readonly Happening[]): ClusterHistory {
-  const events = happenings.map(({ time, node = null, view: shown, effects = [] }, event): TapeEvent => ({
+function story(script: readonly ScriptedEvent[]): ClusterHistory {
+  const events = script.map(({ time, node = null, view: shown, effects = [] }, event): TapeEvent => ({
     event,
     time,
     node,

@@ -2,7 +2,7 @@
 import type { Batches, UnitsRecord } from '../../../core/contract/effect.ts';
 import { emptyHistogram, mergedHistograms, withSample } from '../../../core/model/histogram.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
-import type { UnitsFate } from '../../../core/model/work/account.ts';
+import type { UnitsOutcome } from '../../../core/model/work/account.ts';
 import { outcomeOf } from '../../../core/model/work/counts.ts';
 import { withDelay } from '../../../core/model/work/delays.ts';
 import { sumOutcomes } from '../../../core/model/work/measure.ts';
@@ -27,7 +27,7 @@ export class UnitsCounter {
   #batch: Nanoseconds[] = [];
   #lastMean: Nanoseconds | null = null;
 
-  add({ how, since, time, count, isLate }: Omit<UnitsFate, 'key' | 'place'>): void {
+  add({ how, since, time, count, isLate }: Omit<UnitsOutcome, 'key' | 'place'>): void {
     const { record } = this;
     const delay = time - since;
     const outcome = outcomeOf({ how, isLate });

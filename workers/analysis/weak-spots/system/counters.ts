@@ -7,7 +7,7 @@ import { isGrowing } from '../../../core/model/work/queue.ts';
 import { grouped, maxBy } from '../../../core/util/list.ts';
 import { formatShare } from '../../../core/util/share.ts';
 import { tableValues } from '../../../core/util/table.ts';
-import { chargesInPeriod, type Charge } from '../../../protocols/systems/service/load/charges.ts';
+import { totalsInPeriod, type SiteTotal } from '../../../protocols/systems/service/load/attribution.ts';
 import type { NodeCounts } from '../../../protocols/systems/service/load/counters.ts';
 import { partName } from '../../../protocols/systems/service/load/locate.ts';
 import { countInPeriod, hasWorkers, type Part } from '../../../protocols/systems/service/load/parts.ts';
@@ -30,7 +30,7 @@ export type TrialState = {
 };
 
 /** A part, or the network on the way to it. `name` is that of its instance if no other has any of the `count`. */
-type Place = Charge & { readonly name: string; readonly count: number };
+type Place = SiteTotal & { readonly name: string; readonly count: number };
 type Places = { readonly failed: Place | undefined; readonly waited: Place | undefined };
 
 /** Retries are stated from this share of a part's calls on. */
@@ -39,8 +39,8 @@ const MANY_RETRIES = 1 / 3;
 const rounded = (rate: number): number => Number(rate.toPrecision(2));
 const lengthOf = ({ first, last }: Stretch): Nanoseconds => Math.max(1, last.time - first.time);
 
-function countByPlace(stretch: Stretch, countOf: (charge: Charge) => number): Map<string, Place> {
-  const counted = chargesInPeriod(stretch).filter((charge) => charge.reason !== 'usual' && countOf(charge) > 0);
+function countByPlace(stretch: Stretch, countOf: (charge: SiteTotal) => number): Map<string, Place> {
+  const counted = totalsInPeriod(stretch).filter((charge) => charge.reason !== 'usual' && countOf(charge) > 0);
   const places = [...grouped(counted, ({ part, caller }) => `${part} ${caller === null}`)].map(([key, charges]) => {
     const most = maxBy(charges, countOf)!;
     const name = charges.every(({ node }) => node === most.node) ? most.node : most.part;
@@ -51,7 +51,7 @@ function countByPlace(stretch: Stretch, countOf: (charge: Charge) => number): Ma
 
 /** Where the failures have risen most since the time before the failure, and where the waiting has. */
 export function findPlaces({ before }: TrialState, stretch: Stretch): Places {
-  const findRisen = (countOf: (charge: Charge) => number, isClear: (now: number, usual: number) => boolean) => {
+  const findRisen = (countOf: (charge: SiteTotal) => number, isClear: (now: number, usual: number) => boolean) => {
     const earlier = countByPlace(before, countOf);
     const risen = [...countByPlace(stretch, countOf)].flatMap(([key, place]) => {
       const usual = ((earlier.get(key)?.count ?? 0) * lengthOf(stretch)) / lengthOf(before);
@@ -153,7 +153,7 @@ function describeReactions({ failure, parts, before, during }: TrialState): Part
 }
 
 function describeRefusedConnections({ during, after }: TrialState): PartClause[] {
-  const charges = chargesInPeriod({ first: during.first, last: (after ?? during).last });
+  const charges = totalsInPeriod({ first: during.first, last: (after ?? during).last });
   const parts = new Set(
     charges.flatMap(({ part, reason, failed }) => (reason === 'connections' && failed > 0 ? part : [])),
   );

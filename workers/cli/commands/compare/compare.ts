@@ -132,12 +132,12 @@ function groupLabel({ metric, work, harm }: GroupDifference): string {
 /** The weightiest finding, or else the first figure whose interval shows a difference. */
 function answerText([a, b]: readonly string[], { groups: [weightiest], differences }: Compared): string {
   if (weightiest) return `With ${b}, ${groupText(weightiest)}.`;
-  const told = differences.find(([metric, each]) => isClear(metric, each));
-  if (!told) {
+  const clear = differences.find(([metric, each]) => isClear(metric, each));
+  if (!clear) {
     const isMeasured = differences.some(([, { difference }]) => difference !== null);
     return isMeasured ? `No clear difference between ${a} and ${b}.` : `${a} and ${b} have no figure in common.`;
   }
-  const [metric, means] = told;
+  const [metric, means] = clear;
   return `With ${b}, ${labelOf(metric)} is ${formatMean(metric, means.b)} instead of ${formatMean(metric, means.a)}.`;
 }
 

@@ -8,7 +8,7 @@ import { SECOND } from '../../../core/model/time.ts';
 import { grouped } from '../../../core/util/list.ts';
 import type { Hunting } from '../shared/worker-pool.ts';
 import { rate, mergedFiles, type HuntResult } from './hunt-result.ts';
-import { tellStory } from '../../../analysis/hunt/story.ts';
+import { describeStory } from '../../../analysis/hunt/story.ts';
 import { undecidedTexts } from '../../../analysis/verdicts.ts';
 import { hasFailed } from '../../../analysis/hunt/outcome.ts';
 import { tally } from '../../../analysis/hunt/tally.ts';
@@ -131,7 +131,7 @@ async function hunted(name: string, options: HuntOptions, context: Context): Pro
     seconds,
     seedsPerSecond: rate(found.tried, seconds),
     recording,
-    ...(recording && { story: tellStory(recording, registry) }),
+    ...(recording && { story: describeStory(recording, registry) }),
   };
 }
 

@@ -13,7 +13,7 @@ import type { Catalog } from '../../../protocols/catalog.ts';
 import { CommandError, table } from '../../system/terminal.ts';
 import { describeSentence, describeSteps } from './key-steps.ts';
 
-export function describeFate({ verdict, reasons }: Followed, run: Runnable): string {
+export function describeOutcome({ verdict, reasons }: Followed, run: Runnable): string {
   return [verdict, ...reasons].map((sentence) => describeSentence({ run: null, sentence }, run)).join(' ');
 }
 
@@ -21,7 +21,7 @@ function describeFollowed(followed: Followed, run: Runnable) {
   return {
     outcome: followed.outcome,
     delayMs: followed.delay / MILLISECOND,
-    answer: describeFate(followed, run),
+    answer: describeOutcome(followed, run),
     steps: describeSteps(followed.steps, run).map(({ time, text, reason }) => ({ time, text, reason })),
     spans: followed.spans.map(({ where, kind, duration }) => ({ where, kind, ms: duration / MILLISECOND })),
   };

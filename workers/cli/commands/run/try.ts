@@ -29,7 +29,7 @@ import { noEffect } from '../../unused-options.ts';
 import { warn } from '../shared/warnings.ts';
 import { strictStatus, type StrictOptions } from '../../system/strict.ts';
 import { judgeAsWritten } from '../shared/gaps.ts';
-import { describeFate } from './followed.ts';
+import { describeOutcome } from './followed.ts';
 import type { Context } from '../shared/context.ts';
 
 export type TryOptions = StrictOptions & ScenarioOptions & { readonly json?: true; readonly with?: string };
@@ -151,14 +151,14 @@ export async function trySuggestion(context: Context, name: string, options: Try
   if (stoppedAt !== null && results.length > 0) {
     throw new CommandError('the two runs have too many events to judge their expectations: shorten "until"');
   }
-  const told = last ?? (await findSuggestedSteps(run, found.scenario, catalog));
-  if ('missing' in told) warn([{ key: 'warning.key-step', args: { step: JSON.stringify(told.missing) } }], terminal);
-  const keySteps = describeSteps(told.steps, run);
+  const story = last ?? (await findSuggestedSteps(run, found.scenario, catalog));
+  if ('missing' in story) warn([{ key: 'warning.key-step', args: { step: JSON.stringify(story.missing) } }], terminal);
+  const keySteps = describeSteps(story.steps, run);
   const alone = last?.alone ?? runSuggestedAlone(run, answered);
   const document = {
     scenario: scenario.id,
     question: question.text,
-    answer: last?.followed ? describeFate(last.followed, run) : answerText(answered, run),
+    answer: last?.followed ? describeOutcome(last.followed, run) : answerText(answered, run),
     keySteps: keySteps.map(({ time, text, reason }) => ({ time, text, reason })),
     isWritten: written !== null,
     until: answered.until,

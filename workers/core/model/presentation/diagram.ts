@@ -202,7 +202,7 @@ export type MappedLink = {
 export type MapsDiagram = {
   readonly kind: 'maps';
   /** The kind of the messages that change a map. */
-  readonly news: string;
+  readonly updateKind: string;
   readonly routers: readonly {
     readonly node: NodeId;
     /** How long it still waits before it computes its routes from a changed map. */

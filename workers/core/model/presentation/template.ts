@@ -1,7 +1,7 @@
 /**
  * Templates: text with named slots `{slot}` and four semantic marks, which never specify a style: `<n>` a node, `<h>`
  * the user's intervention, `<v>` a variable, `<b>` an important number. `{slot:byte|bytes}` chooses the singular or
- * plural by the slot's value. In a key step, `{slot+}` and `{slot*}` list the values of several happenings.
+ * plural by the slot's value. In a key step, `{slot+}` and `{slot*}` list the values of several observations.
  * A template is parsed before its slots are filled, so that no value can ever become markup.
  */
 import type { NoteArgs } from '../event.ts';

@@ -20,14 +20,14 @@ export type UnitTrace = {
   /** The `copy` that sends or receives a message at a node. */
   copyOf?(message: Json, node: NodeId | null): string | undefined;
   /** Whether its story goes on after the account has closed it, as that of an entry that is yet to be overwritten. */
-  outlastsFate?(): boolean;
+  continuesAfterOutcome?(): boolean;
   /** The event in which its user gets what was asked for, if that takes more than the account's unit. */
   readonly end?: TapeEvent | undefined;
-  /** Its fate in the protocol's words. */
+  /** Its outcome in the protocol's words. */
   verdict?(isDone: boolean): InEachLanguage | undefined;
   /** What the stage writes at a node, after the event that was just read. */
   label?(): { readonly node: NodeId; readonly text: InEachLanguage } | undefined;
-  /** The reason for its fate, where the protocol's state has one. */
+  /** The reason for its outcome, where the protocol's state has one. */
   explain?(worldView: WorldView, isDone: boolean): InEachLanguage | null;
   /** The view that marks it. */
   view?(): StageView | undefined;

@@ -111,7 +111,7 @@ export function copyAccount({ groups, open, lost, faults, agreement, unavailable
 export type AccountRules = { readonly window: Nanoseconds; readonly terms: (group: string) => Terms };
 
 /** What has become of `count` units at `time`. A negative count takes back the failure of units that have turned up. */
-export type UnitsFate = UnitState & {
+export type UnitsOutcome = UnitState & {
   readonly key: string;
   readonly place: string;
   readonly group: string;
@@ -120,7 +120,7 @@ export type UnitsFate = UnitState & {
   readonly count: number;
 };
 
-export type WorkListener = (fate: UnitsFate) => void;
+export type WorkListener = (outcome: UnitsOutcome) => void;
 
 /** The packet that an event has dropped. */
 export type DroppedPacket = {
@@ -223,7 +223,7 @@ export class AccountDraft {
     const open = this.#find(key);
     const units = open ?? tableGet(this.#account.lost, key);
     if (!units || units.had.includes(this.#node!)) return;
-    this.#tell(units, 'done', 1);
+    this.#notify(units, 'done', 1);
     if (open) this.#tally(units.group).complete(units, planned);
     else this.#revive(units, 1, true);
     const table = open ? 'open' : 'lost';
@@ -354,7 +354,7 @@ export class AccountDraft {
     if (!units) return units;
     const count = Math.min(most, units.count);
     this.#tally(units.group).fail(units, count, how);
-    this.#tell(units, 'failed', count);
+    this.#notify(units, 'failed', count);
     const { open, unavailable } = this.#account;
     const last = unavailable.at(-1);
     if (last?.to === null) {
@@ -367,10 +367,10 @@ export class AccountDraft {
 
   #revive(units: OpenUnits, count: number, isDone: boolean): void {
     this.#tally(units.group).revive(units, count, isDone);
-    this.#tell(units, 'failed', -count);
+    this.#notify(units, 'failed', -count);
   }
 
-  #tell(units: OpenUnits, how: UnitsFate['how'], count: number): void {
+  #notify(units: OpenUnits, how: UnitsOutcome['how'], count: number): void {
     if (!this.#listener) return;
     const { key, place, group, since } = units;
     const isLate = this.#tally(group).isOverdue(units);

@@ -68,9 +68,11 @@ function readingDifferences(scenario: Scenario, real: ConsumerGroupFigures, simu
 function memberDifferences(scenario: Scenario, real: ConsumerFigures, simulated: ConsumerFigures): string[] {
   const config = configAt(scenario);
   const isRange = config['group.protocol'] === 'classic' && config['partition.assignment.strategy'] === 'range';
-  const fateOf = ({ error, partitions }: ConsumerFigures): string =>
+  const outcomeOf = ({ error, partitions }: ConsumerFigures): string =>
     error || `partitions: ${isRange ? partitions.join(' ') || 0 : partitions.length}`;
-  return fateOf(real) === fateOf(simulated) ? [] : [`ends with ${fateOf(simulated)}, really ${fateOf(real)}`];
+  return outcomeOf(real) === outcomeOf(simulated)
+    ? []
+    : [`ends with ${outcomeOf(simulated)}, really ${outcomeOf(real)}`];
 }
 
 export function differencesOf(scenario: Scenario, real: KafkaFigures, simulated: KafkaFigures): string[] {

@@ -109,7 +109,7 @@ function lineOf({ origin, number, bytes, qos, topic, retain, attempt }: Publish)
   return bytes === 0 ? `got - q${qos} ${topic} - ${flags}` : `got ${origin} q${qos} ${topic} ${number} ${flags}`;
 }
 
-function newsIn({ effects }: TapeEvent): string[] {
+function reportsIn({ effects }: TapeEvent): string[] {
   return effects.flatMap((effect) => {
     if (effect.kind !== 'note') return [];
     if (effect.key === 'mqtt.connected') return [String(effect.args['form'] ?? 'connected')];
@@ -130,7 +130,7 @@ export function simulate(given: Case): Simulated<Seen> {
     const got = [...new Set(line)].filter((message) => !known.has(message)).map(lineOf);
     for (const message of line) known.add(message);
     const step = times.findLastIndex((begin) => begin <= time);
-    seen.push(...[...newsIn(event), ...got].map((what) => `${step} ${node} ${what}`));
+    seen.push(...[...reportsIn(event), ...got].map((what) => `${step} ${node} ${what}`));
   }
   if (kernel.halt) throw new Error(kernel.halt.key);
   return { result: seen, warnings: warningsOf(scenario, registry).map((warning) => writtenWarning(warning).code) };

@@ -79,7 +79,7 @@ function hasExited({ worldView }: Kernel, { node, process }: TapeEvent): boolean
   return state?.phase === 'lingering' && state.pipes.length === 0;
 }
 
-function newsIn({ effects }: TapeEvent): string[] {
+function reportsIn({ effects }: TapeEvent): string[] {
   return effects.flatMap((effect) => {
     if (effect.kind !== 'note') return [];
     const [origin, number, awaited] = ['origin', 'number', 'awaited'].map((slot) => String(effect.args[slot]));
@@ -97,7 +97,7 @@ export function simulate(given: Case): Simulated<Seen> {
   const seen: string[] = [];
   for (let event = kernel.step(scenario.horizon); event; event = kernel.step(scenario.horizon)) {
     const { node, time } = event;
-    for (const what of [...newsIn(event), ...(hasExited(kernel, event) ? ['exited'] : [])]) {
+    for (const what of [...reportsIn(event), ...(hasExited(kernel, event) ? ['exited'] : [])]) {
       seen.push(`${given.steps.findLastIndex(({ atMs }) => (atMs + 1) * MILLISECOND <= time)} ${node} ${what}`);
     }
   }

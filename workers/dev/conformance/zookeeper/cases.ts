@@ -67,7 +67,7 @@ const SAFE_TIMEOUT = 10_000;
 function stepsOf(random: Random, ensemble: Omit<Case, 'steps'>): ZookeeperStep[] {
   const { servers, observers, clients, sessionTimeout, settings } = ensemble;
   const survives = Math.min(sessionTimeout, settings.maxSessionTimeout ?? 20 * settings.tickTime) >= SAFE_TIMEOUT;
-  const fates = Array.from({ length: clients }, (): ZookeeperStep['kind'] => 'heal');
+  const lastFaults = Array.from({ length: clients }, (): ZookeeperStep['kind'] => 'heal');
   const down = new Set<number>();
   const steps: ZookeeperStep[] = [];
   for (let left = 15 + random(20); left > 0; left--) {
@@ -78,14 +78,14 @@ function stepsOf(random: Random, ensemble: Omit<Case, 'steps'>): ZookeeperStep[]
       const wasDown = down.delete(server);
       if (!wasDown) down.add(server);
       steps.push({ kind: wasDown ? 'start-server' : 'kill-server', server });
-    } else if (hasQuorum && fates[client] === 'heal' && steps.length > 6 && random(8) === 0) {
+    } else if (hasQuorum && lastFaults[client] === 'heal' && steps.length > 6 && random(8) === 0) {
       const kind = pick(random, ['close', 'kill', 'cut'] as const);
-      fates[client] = kind;
+      lastFaults[client] = kind;
       steps.push({ kind, client });
-    } else if (hasQuorum && fates[client] === 'cut' && random(2) === 0) {
-      fates[client] = 'heal';
+    } else if (hasQuorum && lastFaults[client] === 'cut' && random(2) === 0) {
+      lastFaults[client] = 'heal';
       steps.push({ kind: 'heal', client });
-    } else if (fates[client] !== 'kill') steps.push({ kind: 'requests', client, requests: requestsOf(random) });
+    } else if (lastFaults[client] !== 'kill') steps.push({ kind: 'requests', client, requests: requestsOf(random) });
   }
   return steps;
 }

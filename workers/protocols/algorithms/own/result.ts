@@ -1,6 +1,6 @@
-import type { ResultTeller } from '../../../core/model/result.ts';
+import type { ResultDescriber } from '../../../core/model/result.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
-import { nodesInRole, tellHolder } from '../../shared/results.ts';
+import { nodesInRole, describeHolder } from '../../shared/results.ts';
 
 const NOTHING = '–';
 
@@ -11,9 +11,9 @@ function textOf({ says, table = [], arrows = [], role }: View): string {
 }
 
 /** An algorithm declares its result by what it draws: roles, labels, tables and arrows. */
-export const ownResult: ResultTeller = (changed, without) => {
+export const ownResult: ResultDescriber = (changed, without) => {
   const [leaders, before] = [nodesInRole(changed, 'own-leader'), nodesInRole(without, 'own-leader')];
-  const leader = tellHolder('leader', leaders, before);
+  const leader = describeHolder('leader', leaders, before);
   if (leaders.join() !== before.join()) return leader;
   const pairs = changed.running.map(({ node, view }) => ({
     node,

@@ -66,9 +66,9 @@ export const bittorrent: Protocol<Config, State, Message, Timer, Request> = {
   },
   told(self, state, layer, data) {
     if (layer !== 'tcp') return state;
-    const news = data as ConnectionEnded | SocketWritable;
-    if (news.kind === 'ended') return askAll(self, ended(self, state, news));
-    const link = linkAt(state, news.peer, news.connection);
+    const notice = data as ConnectionEnded | SocketWritable;
+    if (notice.kind === 'ended') return askAll(self, ended(self, state, notice));
+    const link = linkAt(state, notice.peer, notice.connection);
     return link ? serve(self, state, { ...link, isBusy: false }) : state;
   },
 };

@@ -1,9 +1,9 @@
-import type { ResultTeller } from '../../../core/model/result.ts';
+import type { ResultDescriber } from '../../../core/model/result.ts';
 import type { Cart, State } from './state.ts';
 
 const listItems = ({ versions }: Cart): string[] => [...new Set(versions.flatMap(({ items }) => items))].sort();
 
-export const multiPrimaryResult: ResultTeller<State> = ({ running, worldView }) => {
+export const multiPrimaryResult: ResultDescriber<State> = ({ running, worldView }) => {
   const carts = running.flatMap(({ state }) => (state.role === 'server' ? JSON.stringify(listItems(state.cart)) : []));
   const isWhole = worldView.links.every(({ id, ends }) => ends.every((end) => worldView.isLinkUsable(id, end)));
   // In a whole network, the carts differ only by the writes that are under way.

@@ -10,7 +10,7 @@ function trace(key: string): UnitTrace {
   const [client, number] = splitNames(key);
   const reached = new Set<unknown>();
   let dot: Dot | undefined;
-  const isNews = (message: Message, to: unknown): boolean =>
+  const carriesWrite = (message: Message, to: unknown): boolean =>
     dot !== undefined && !reached.has(to) && message.kind === 'Replicate' && knows(message.clock, dot);
   return {
     read(notes, { node, input }) {
@@ -19,15 +19,15 @@ function trace(key: string): UnitTrace {
       );
       const count = own.find(({ args }) => 'count' in args)?.args['count'];
       if (count && node !== null) dot = { node, count: Number(count) };
-      const arrives = input.kind === 'receive' && isNews(input.message as Message, node);
+      const arrives = input.kind === 'receive' && carriesWrite(input.message as Message, node);
       if (count || arrives) reached.add(node);
       return arrives ? notes.filter((note) => own.includes(note) || 'from' in note.args) : own;
     },
     carries: ({ message, to }, { node }) =>
       isObject(message) &&
-      (node === client || to === client ? message['number'] === Number(number) : isNews(message as Message, to)),
+      (node === client || to === client ? message['number'] === Number(number) : carriesWrite(message as Message, to)),
     // A conflict can still undo a write that is confirmed.
-    outlastsFate: () => true,
+    continuesAfterOutcome: () => true,
   };
 }
 

@@ -196,9 +196,9 @@ export function stop(self: Process, state: ServerState, monitor: NodeId, timelin
   // A monitor that has missed a promotion by hand sends no checks, but is in touch.
   if (timeline < state.timeline && state.role === 'primary') renewLease(self);
   if (timeline < state.timeline || (timeline === state.timeline && state.source !== null)) return state;
-  const isNews = timeline > state.timeline;
-  if (isNews) self.note('replication.stop', { node: self.id, length: state.log.length, timeline });
-  const stopped = isNews ? demote(self, state, timeline, null) : state;
+  const isNewer = timeline > state.timeline;
+  if (isNewer) self.note('replication.stop', { node: self.id, length: state.log.length, timeline });
+  const stopped = isNewer ? demote(self, state, timeline, null) : state;
   self.send(monitor, { kind: 'Stopped', timeline, place: placeOf(state.log) });
   return stopped;
 }

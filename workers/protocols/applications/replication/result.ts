@@ -1,5 +1,5 @@
-import type { ResultTeller } from '../../../core/model/result.ts';
-import { nodesInRole, tellHolder } from '../../shared/results.ts';
+import type { ResultDescriber } from '../../../core/model/result.ts';
+import { nodesInRole, describeHolder } from '../../shared/results.ts';
 
-export const replicationResult: ResultTeller = (changed, without) =>
-  tellHolder('primary', nodesInRole(changed, 'primary'), nodesInRole(without, 'primary'));
+export const replicationResult: ResultDescriber = (changed, without) =>
+  describeHolder('primary', nodesInRole(changed, 'primary'), nodesInRole(without, 'primary'));

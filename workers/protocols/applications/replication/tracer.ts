@@ -18,7 +18,7 @@ export const replicationTracer: Tracer = {
         return holdsObject(message, namesIt) || (input.kind === 'receive' && holdsObject(input.message, namesIt));
       },
       // A failover can still lose a write that is confirmed.
-      outlastsFate: () => true,
+      continuesAfterOutcome: () => true,
       view: () => ({ kind: 'messages', id: client!, mark: Number(number) }),
     };
   },

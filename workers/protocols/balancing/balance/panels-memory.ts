@@ -8,7 +8,7 @@ import type { BalancerState } from './state.ts';
 type Told = Pick<BalancerState, 'policy' | 'memory' | 'servers' | 'open' | 'eased'>;
 
 /** The maximum number of servers that one field of the panel lists. */
-const TOLD_MAX = 16;
+const EXPLAINED_MAX = 16;
 
 /** The fields of the round-robin policies' state that this panel shows. Hashing policies have a separate panel. */
 type Memory = {
@@ -50,7 +50,7 @@ export function memoryFields(state: Told): readonly Field[] {
   const { last = -1, round, current, line } = (memory ?? {}) as Memory & Json;
   const listed = (values: readonly (number | null)[]): NodeList =>
     values
-      .slice(0, TOLD_MAX)
+      .slice(0, EXPLAINED_MAX)
       .flatMap((value, index) =>
         value === null ? [] : [{ node: servers[index]!.server, value: Number(decimal(value)) }],
       );

@@ -1,4 +1,4 @@
-import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
+import type { ResultDescriber, RunEnd } from '../../../core/model/result.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { numberMapValues } from '../../../core/util/number-map.ts';
 import { reachableNodes } from '../../shared/folds/reach.ts';
@@ -34,7 +34,7 @@ function findAnswering({ worldView }: RunEnd<State>, balancer: NodeId): Readonly
   return new Set(reached.filter((node) => worldView.isUp(node) && !worldView.isPaused(node)));
 }
 
-export const balanceResult: ResultTeller<State> = (changed, without) => {
+export const balanceResult: ResultDescriber<State> = (changed, without) => {
   const { running, worldView } = changed;
   const balancer = running.find(({ state }) => state.role === 'balancer');
   if (balancer?.state.role !== 'balancer') return { key: 'answer.balancer.none', args: {} };

@@ -1,4 +1,4 @@
-import { decimal, tellEach, type Candidate, type Policy } from './policy.ts';
+import { decimal, explainEach, type Candidate, type Policy } from './policy.ts';
 
 /** A server's deadline, and its order of joining the schedule, which breaks ties. */
 type Due = { readonly deadline: number; readonly order: number };
@@ -50,7 +50,7 @@ export const edf: Policy<Line> = {
     const again = deadline + 1 / chosen.weight;
     const deadlineOf = ({ index }: Candidate): number => (index === chosen.index ? deadline : line[index]!.deadline);
     const why = () => ({
-      steps: [...tellEach(candidates, (one) => decimal(deadlineOf(one))), `min = ${decimal(deadline)}`],
+      steps: [...explainEach(candidates, (one) => decimal(deadlineOf(one))), `min = ${decimal(deadline)}`],
       after: `${chosen.server}: ${decimal(deadline)} + 1 / ${decimal(chosen.weight)} = ${decimal(again)}`,
     });
     line[chosen.index] = { deadline: again, order: joined++ };

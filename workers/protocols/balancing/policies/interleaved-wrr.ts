@@ -1,4 +1,4 @@
-import { decimal, greatestOf, placeAfter, tellEach, type Policy } from './policy.ts';
+import { decimal, greatestOf, placeAfter, explainEach, type Policy } from './policy.ts';
 
 /**
  * Interleaved weighted round-robin: round r, from 1 to the greatest weight, serves each server whose weight is at least
@@ -26,7 +26,7 @@ export const interleavedWrr: Policy<{ readonly last: number; readonly round: num
         state: { last: index, round },
         why: () => ({
           steps: [
-            ...tellEach(candidates, (one) => `w = ${decimal(one.weight)}`),
+            ...explainEach(candidates, (one) => `w = ${decimal(one.weight)}`),
             `w = ${decimal(weight)} ≥ r = ${round}`,
           ],
         }),

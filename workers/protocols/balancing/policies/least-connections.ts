@@ -1,4 +1,4 @@
-import { leastOf, loadOf, tellEach, tellLoad, type Policy } from './policy.ts';
+import { leastOf, loadOf, explainEach, formatLoad, type Policy } from './policy.ts';
 import { smoothStep } from './smooth-wrr.ts';
 
 /**
@@ -11,7 +11,7 @@ export const leastConnections: Policy<{ readonly current: readonly number[] }> =
   pick(state, candidates) {
     const least = leastOf(candidates, loadOf);
     const equals = candidates.filter((candidate) => loadOf(candidate) === loadOf(least));
-    const why = () => ({ steps: [...tellEach(candidates, tellLoad), `min = ${tellLoad(least)}`] });
+    const why = () => ({ steps: [...explainEach(candidates, formatLoad), `min = ${formatLoad(least)}`] });
     // Without a tie, nginx leaves the current weights unchanged.
     if (equals.length === 1) return { server: least.index, state, why };
     const { chosen, after } = smoothStep(state.current, equals);

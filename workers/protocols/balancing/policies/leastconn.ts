@@ -1,4 +1,4 @@
-import { decimal, leastOf, tellEach, type Candidate, type Policy } from './policy.ts';
+import { decimal, leastOf, explainEach, type Candidate, type Policy } from './policy.ts';
 
 /** HAProxy divides integers, so loads that differ by less than 1/PARTS count as equal. */
 const PARTS = 256;
@@ -10,7 +10,7 @@ function loadWithNext(candidate: Candidate): number {
   return requests === 0 ? 0 : Math.floor(((requests + 1) * PARTS) / candidate.weight);
 }
 
-function tellLoad(candidate: Candidate): string {
+function formatLoad(candidate: Candidate): string {
   const [requests, { weight }] = [requestsAt(candidate), candidate];
   return requests === 0 ? '0' : `(${requests} + 1) / ${decimal(weight)} = ${decimal((requests + 1) / weight)}`;
 }
@@ -26,7 +26,7 @@ export const leastconn: Policy<null> = {
   pick(state, candidates) {
     const lowest = loadWithNext(leastOf(candidates, loadWithNext));
     const least = leastOf(candidates, (one) => (loadWithNext(one) === lowest ? (one.changed ?? 0) : Infinity));
-    const why = () => ({ steps: [...tellEach(candidates, tellLoad), `min = ${tellLoad(least)}`] });
+    const why = () => ({ steps: [...explainEach(candidates, formatLoad), `min = ${formatLoad(least)}`] });
     return { server: least.index, state, why };
   },
 };

@@ -1,4 +1,4 @@
-import { decimal, tellEach, type Candidate, type Policy } from './policy.ts';
+import { decimal, explainEach, type Candidate, type Policy } from './policy.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { exp } from '../../shared/variates.ts';
 
@@ -63,7 +63,7 @@ export const peakEwma: Policy<null> = {
     return {
       server: least.index,
       state,
-      why: () => ({ steps: [...tellEach(drawn, waitText), `min = ${milliseconds(waitOf(least))} ms`] }),
+      why: () => ({ steps: [...explainEach(drawn, waitText), `min = ${milliseconds(waitOf(least))} ms`] }),
       drawn: drawn.map(({ index }) => index),
     };
   },

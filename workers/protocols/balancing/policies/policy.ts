@@ -165,11 +165,16 @@ export type PolicySettings = {
 };
 
 /** The maximum number of candidates that the explanation of a choice lists. */
-const TOLD_MAX = 12;
+const EXPLAINED_MAX = 12;
 
-/** One explanation for each candidate; none if there are more than `TOLD_MAX` candidates. */
-export function tellEach(candidates: readonly Candidate[], tell: (candidate: Candidate) => string): readonly string[] {
-  return candidates.length > TOLD_MAX ? [] : candidates.map((candidate) => `${candidate.server}: ${tell(candidate)}`);
+/** One explanation for each candidate; none if there are more than `EXPLAINED_MAX` candidates. */
+export function explainEach(
+  candidates: readonly Candidate[],
+  explain: (candidate: Candidate) => string,
+): readonly string[] {
+  return candidates.length > EXPLAINED_MAX
+    ? []
+    : candidates.map((candidate) => `${candidate.server}: ${explain(candidate)}`);
 }
 
 /** Formats a number for display, with at most three decimals. */
@@ -183,7 +188,7 @@ export function loadOf({ active, weight }: Candidate): number {
 }
 
 /** A server's load as text: `2`, or with a weight `2 / 5 = 0.4`. */
-export function tellLoad(candidate: Candidate): string {
+export function formatLoad(candidate: Candidate): string {
   const { active, weight } = candidate;
   return weight === 1 ? String(active) : `${active} / ${decimal(weight)} = ${decimal(loadOf(candidate))}`;
 }

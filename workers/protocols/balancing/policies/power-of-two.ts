@@ -1,5 +1,5 @@
 import { edf, type Line } from './edf.ts';
-import { leastOf, loadOf, tellEach, tellLoad, type Candidate, type Policy } from './policy.ts';
+import { leastOf, loadOf, explainEach, formatLoad, type Candidate, type Policy } from './policy.ts';
 import { drawnByWeight } from './weighted-random.ts';
 
 /** Draws `count` candidates by weight, without replacement, as nginx's `random two` does. */
@@ -45,7 +45,7 @@ export const powerOfTwo: Policy<Line | null> = {
     return {
       server: least.index,
       state,
-      why: () => ({ steps: [...tellEach(drawn, tellLoad), `min = ${tellLoad(least)}`] }),
+      why: () => ({ steps: [...explainEach(drawn, formatLoad), `min = ${formatLoad(least)}`] }),
       drawn: drawn.map(({ index }) => index),
     };
   },

@@ -1,6 +1,6 @@
 import { partitionPoint } from '../../../core/util/binary-search.ts';
 import { areMembers, membersOf, nobody, type Members } from './members.ts';
-import { placeAfter, tellEach, type Candidate, type Choice, type Policy } from './policy.ts';
+import { placeAfter, explainEach, type Candidate, type Choice, type Policy } from './policy.ts';
 import { xxhash64 } from './xxhash64.ts';
 
 /** The size of the ring, 2^52. A position is the upper 52 bits of a hash, so that it fits exactly into a `number`. */
@@ -132,7 +132,7 @@ export const ringHash: Policy<Ring> = {
     for (let passed = 0; passed < ring.owners.length && isFull(ring.owners[at]!); passed++) {
       at = (at + 1) % ring.owners.length;
     }
-    const each = bounds ? tellEach(candidates, ({ active, index }) => comparison(active, boundAt(index))) : [];
+    const each = bounds ? explainEach(candidates, ({ active, index }) => comparison(active, boundAt(index))) : [];
     return {
       server: ring.owners[at]!,
       state: ring,

@@ -1,4 +1,4 @@
-import { leastOf, tellEach, type Policy } from './policy.ts';
+import { leastOf, explainEach, type Policy } from './policy.ts';
 
 /** Join the shortest queue, by the length that each server last reported; ties are broken at random. */
 export const shortestQueue: Policy<null> = {
@@ -12,7 +12,7 @@ export const shortestQueue: Policy<null> = {
     return {
       server: chosen.index,
       state,
-      why: () => ({ steps: [...tellEach(candidates, (candidate) => String(candidate.queue)), `min = ${queue}`] }),
+      why: () => ({ steps: [...explainEach(candidates, (candidate) => String(candidate.queue)), `min = ${queue}`] }),
     };
   },
 };

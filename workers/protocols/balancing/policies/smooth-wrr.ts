@@ -1,4 +1,4 @@
-import { decimal, tellEach, type Candidate, type Policy } from './policy.ts';
+import { decimal, explainEach, type Candidate, type Policy } from './policy.ts';
 
 function effectiveWeight({ weight, penalty = 0 }: Candidate): number {
   return Math.max(0, weight - penalty);
@@ -36,7 +36,7 @@ export const smoothWrr: Policy<{ readonly current: readonly number[] }> = {
   initial: (servers) => ({ current: Array.from({ length: servers }, () => 0) }),
   pick({ current }, candidates) {
     const { chosen, peak, total, after } = smoothStep(current, candidates);
-    const sums = tellEach(candidates, (one) => sumText(current[one.index]!, effectiveWeight(one)));
+    const sums = explainEach(candidates, (one) => sumText(current[one.index]!, effectiveWeight(one)));
     return {
       server: chosen.index,
       state: { current: after },

@@ -44,11 +44,11 @@ export function mapOf(candidates: readonly Candidate[]): readonly number[] {
 type Table = { readonly members: Members; readonly table: readonly number[] };
 
 /** How many of a server's table entries the explanation lists. */
-const TOLD_MAX = 12;
+const EXPLAINED_MAX = 12;
 
 function entriesText(server: string, entries: readonly number[]): string {
-  const more = entries.length > TOLD_MAX ? ' …' : '';
-  return `${server}: ${entries.slice(0, TOLD_MAX).join(' ')}${more}`;
+  const more = entries.length > EXPLAINED_MAX ? ' …' : '';
+  return `${server}: ${entries.slice(0, EXPLAINED_MAX).join(' ')}${more}`;
 }
 
 /** The key's hash modulo the total weight of the available servers. When one server leaves, nearly every key moves. */
@@ -66,7 +66,7 @@ export const sourceHash: Policy<Table> = {
     // Collect the table entries that belong to the chosen server, for the explanation. They are omitted if the server
     // has a single entry whose position equals the server's index.
     const own: number[] = [];
-    for (let at = table.indexOf(server); at >= 0 && own.length <= TOLD_MAX; at = table.indexOf(server, at + 1)) {
+    for (let at = table.indexOf(server); at >= 0 && own.length <= EXPLAINED_MAX; at = table.indexOf(server, at + 1)) {
       own.push(at);
     }
     const isObvious = own.length === 1 && place === server;

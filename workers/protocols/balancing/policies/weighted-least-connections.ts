@@ -1,5 +1,5 @@
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import { decimal, leastOf, tellEach, type Candidate, type Policy } from './policy.ts';
+import { decimal, leastOf, explainEach, type Candidate, type Policy } from './policy.ts';
 
 /** The time for which IPVS keeps a closed connection (ip_vs_proto_tcp.c, timeout of TIME_WAIT). */
 const KEPT = 120 * SECOND;
@@ -37,13 +37,13 @@ export const weightedLeastConnections: Policy<{ readonly marks: readonly Mark[] 
     const closed = ({ index, picked, active }: Candidate): number =>
       Math.max(0, picked - active - (before[index] ?? 0));
     const load = (one: Candidate): number => (256 * one.active + closed(one)) / one.weight;
-    const tell = (one: Candidate): string =>
+    const explain = (one: Candidate): string =>
       `(256 · ${one.active} + ${closed(one)}) / ${decimal(one.weight)} = ${decimal(load(one))}`;
     const least = leastOf(candidates, load);
     return {
       server: least.index,
       state: marks === state.marks ? state : { marks },
-      why: () => ({ steps: [...tellEach(candidates, tell), `min = ${decimal(load(least))}`] }),
+      why: () => ({ steps: [...explainEach(candidates, explain), `min = ${decimal(load(least))}`] }),
     };
   },
 };

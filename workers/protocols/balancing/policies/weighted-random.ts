@@ -1,4 +1,4 @@
-import { decimal, tellEach, type Candidate, type Policy } from './policy.ts';
+import { decimal, explainEach, type Candidate, type Policy } from './policy.ts';
 
 /** The number of equal steps into which a random draw divides the sum of the weights, which need not be an integer. */
 const PARTS = 0x100000000;
@@ -39,7 +39,7 @@ export const weightedRandom: Policy<null> = {
       state,
       why: () => ({
         steps: [
-          ...tellEach(candidates, ({ weight }) => `w = ${decimal(weight)}`),
+          ...explainEach(candidates, ({ weight }) => `w = ${decimal(weight)}`),
           `u · ${decimal(total)} = ${decimal(mark)}`,
         ],
       }),

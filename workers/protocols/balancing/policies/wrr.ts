@@ -1,4 +1,4 @@
-import { commonDivisor, greatestOf, placeAfter, tellEach, type Candidate, type Policy } from './policy.ts';
+import { commonDivisor, greatestOf, placeAfter, explainEach, type Candidate, type Policy } from './policy.ts';
 
 /** A server's weight as an integer of at least 1, since IPVS supports no fractional weights. */
 function whole({ weight }: Candidate): number {
@@ -50,7 +50,7 @@ export const wrr: Policy<{ readonly last: number; readonly current: number; read
         server: index,
         state: { last: index, current, step },
         why: () => ({
-          steps: [...tellEach(candidates, (one) => `w = ${whole(one)}`), `w = ${whole(candidate)} ≥ ${current}`],
+          steps: [...explainEach(candidates, (one) => `w = ${whole(one)}`), `w = ${whole(candidate)} ≥ ${current}`],
         }),
       };
     }

@@ -126,7 +126,7 @@ function placeOf({ group, end }: Awaited, found: readonly Found[]): Found['place
   return places.find((place) => serving.some((held) => held.place === place));
 }
 
-export type Fate = Found['place'] | NonNullable<Awaited['end']>;
+export type Outcome = Found['place'] | NonNullable<Awaited['end']>;
 
 const noRefusals = { refused: 0, returned: 0, abandoned: 0, aborted: 0 };
 
@@ -135,7 +135,7 @@ export function accountsOf(
   ledger: Ledger,
   holdings: Holdings,
   worldView: WorldView,
-  visit?: (copy: CopyName, fate: Fate) => void,
+  visit?: (copy: CopyName, outcome: Outcome) => void,
 ): Accounts & { size: number } {
   const counts = { ...noRefusals, underWay: 0, stored: 0, offline: 0, superseded: 0, lost: 0, lostMessages: 0 };
   const vanished: CopyName[] = [];
@@ -148,9 +148,9 @@ export function accountsOf(
       const held = placeOf(copy, found.get(key) ?? []);
       // An uncompacted replica may hold a superseded message: before its group's offset, or on a crashed node.
       const place = copy.end === 'superseded' && (held === 'lost' || held === 'offline') ? undefined : held;
-      const fate = place ?? copy.end ?? 'lost';
-      visit?.({ origin, number, group: copy.group }, fate);
-      counts[fate] += copy.group === '' ? readers : 1;
+      const outcome = place ?? copy.end ?? 'lost';
+      visit?.({ origin, number, group: copy.group }, outcome);
+      counts[outcome] += copy.group === '' ? readers : 1;
       if (place === undefined && copy.end === null) vanished.push({ origin, number, group: copy.group });
       if (place === 'lost') skipped.push({ origin, number, group: copy.group });
     }

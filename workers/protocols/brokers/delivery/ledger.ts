@@ -1,4 +1,4 @@
-/** The fate of each message, as a fold over the notes that all brokers write (`notes.ts`). */
+/** The outcome of each message, as a fold over the notes that all brokers write (`notes.ts`). */
 import type { Trigger } from '../../../core/model/invariant.ts';
 import { isNote, type Note, type NoteKey, type Notes } from '../../../core/model/note.ts';
 import type { Effect, TapeEvent } from '../../../core/model/event.ts';

@@ -7,7 +7,7 @@ import type { MessageCell, MessageRow } from '../../../core/model/presentation/m
 import { tableValues } from '../../../core/util/table.ts';
 import { MessageRows, type RowName } from '../../shared/charts/message-rows.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
-import { accountsOf, type Fate, type Holdings } from './accounts.ts';
+import { accountsOf, type Outcome, type Holdings } from './accounts.ts';
 import type { CopyName } from './in-flight.ts';
 import { isHandled, noLedger, record, recorded, type Ledger } from './ledger.ts';
 
@@ -67,17 +67,17 @@ function recordFault(rows: MessageRows, { time }: TapeEvent, { done }: Ledger): 
   }
 }
 
-function showFate(rows: MessageRows, copy: CopyName, fate: Fate): void {
+function showOutcome(rows: MessageRows, copy: CopyName, outcome: Outcome): void {
   const [row, sender, { number }] = [rowOf(copy), rowOf({ origin: copy.origin }), copy];
-  if (fate === 'lost') {
+  if (outcome === 'lost') {
     const reason = rows.get(row, number)?.reason ?? rows.get(sender, number)?.reason ?? '';
     rows.set(row, number, { state: 'lost', reason });
-  } else if (fate === 'stored' || fate === 'offline' || fate === 'underWay') {
-    if (copy.group !== '') rows.set(row, number, { state: fate === 'underWay' ? 'expected' : 'queued' });
+  } else if (outcome === 'stored' || outcome === 'offline' || outcome === 'underWay') {
+    if (copy.group !== '') rows.set(row, number, { state: outcome === 'underWay' ? 'expected' : 'queued' });
   } else {
     // A producer hears of a refusal.
-    for (const each of fate === 'superseded' ? [row] : [row, sender]) {
-      rows.set(each, number, { state: 'removed', reason: fate });
+    for (const each of outcome === 'superseded' ? [row] : [row, sender]) {
+      rows.set(each, number, { state: 'removed', reason: outcome });
     }
   }
 }
@@ -90,7 +90,7 @@ function read({ ledger, rows: kept }: Value, holdings: Holdings, worldView: Worl
       if (origin === row.origin && rows.get(row, number)?.state === 'done') rows.set(row, number, { state: 'queued' });
     }
   }
-  accountsOf(ledger, holdings, worldView, (copy, fate) => showFate(rows, copy, fate));
+  accountsOf(ledger, holdings, worldView, (copy, outcome) => showOutcome(rows, copy, outcome));
   for (const copy of tableValues(ledger.open)) {
     if (copy.attempts.at(-1)?.end !== null) continue;
     rows.set(rowOf(copy), copy.number, ({ state }) =>

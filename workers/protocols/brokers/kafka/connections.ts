@@ -68,7 +68,7 @@ export function turnAway(self: Process, from: NodeId, message: Message): void {
 /** The end of the connection on which TCP reports; null if it is none of these connections. */
 export function endpointOf(
   lines: readonly BrokerConnection[],
-  news: ConnectionEnded | SocketWritable,
+  notice: ConnectionEnded | SocketWritable,
 ): Endpoint | null {
-  return lines.find(({ to, connection }) => connection === news.connection && nodeOf(to) === news.peer)?.to ?? null;
+  return lines.find(({ to, connection }) => connection === notice.connection && nodeOf(to) === notice.peer)?.to ?? null;
 }

@@ -163,13 +163,13 @@ function recoverFromDisconnect(self: Process, before: ClientState, rest: ClientS
   return fetchMore(self, state);
 }
 
-function toldAtClient(self: Process, state: ClientState, news: ConnectionEnded | SocketWritable): ClientState {
-  if (state.other?.lines.some(({ connection }) => connection === news.connection) && state.role === 'consumer') {
-    return asProducer(state, (producing) => toldAtClient(self, producing, news));
+function toldAtClient(self: Process, state: ClientState, notice: ConnectionEnded | SocketWritable): ClientState {
+  if (state.other?.lines.some(({ connection }) => connection === notice.connection) && state.role === 'consumer') {
+    return asProducer(state, (producing) => toldAtClient(self, producing, notice));
   }
-  const to = endpointOf(state.lines, news);
+  const to = endpointOf(state.lines, notice);
   if (to === null) return state;
-  return news.kind === 'room'
+  return notice.kind === 'room'
     ? connected(self, state, to)
     : recoverFromDisconnect(self, state, disconnected(self, state, to));
 }

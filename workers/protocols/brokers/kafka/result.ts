@@ -1,4 +1,4 @@
-import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
+import type { ResultDescriber, RunEnd } from '../../../core/model/result.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { tableValues } from '../../../core/util/table.ts';
 import { metricResult } from '../../shared/results.ts';
@@ -13,7 +13,7 @@ function countInSync({ worldView }: RunEnd<State>): number {
   return [...listPartitions(worldView).values()].flatMap(({ isr }) => isr).length;
 }
 
-const tellReplicas: ResultTeller<State> = (changed, without) => {
+const describeReplicas: ResultDescriber<State> = (changed, without) => {
   if (listPartitions(changed.worldView).size !== listPartitions(without.worldView).size) return null;
   const args = { now: countInSync(changed), before: countInSync(without) };
   return args.now === args.before
@@ -39,7 +39,7 @@ const listAwaited = (run: RunEnd<State>) =>
     .flatMap(({ phase, members }) => (phase === 'PreparingRebalance' ? members : []))
     .flatMap(({ node, joining }) => (joining === null ? node : []));
 
-const tellReaders: ResultTeller<State> = (changed, without) => {
+const describeReaders: ResultDescriber<State> = (changed, without) => {
   const now = listReaders(changed);
   const before = listReaders(without);
   const read = now.flatMap(({ partitions }) => partitions);
@@ -64,7 +64,7 @@ const tellReaders: ResultTeller<State> = (changed, without) => {
   );
 };
 
-export const kafkaResult: ResultTeller<State> = (changed, without) => {
+export const kafkaResult: ResultDescriber<State> = (changed, without) => {
   const [now, before] = [listLeaders(changed), listLeaders(without)];
   const leaderless = [...(now.size > 0 ? now : before).keys()].filter(
     (partition) => before.get(partition) && !now.get(partition),
@@ -74,5 +74,5 @@ export const kafkaResult: ResultTeller<State> = (changed, without) => {
   const nodes = [...new Set(moved.map(([, node]) => node!))];
   const partitions = moved.map(([partition]) => partition);
   if (moved.length > 0) return { key: 'answer.partition.new', args: { partitions, nodes } };
-  return tellReaders(changed, without) ?? tellReplicas(changed, without);
+  return describeReaders(changed, without) ?? describeReplicas(changed, without);
 };

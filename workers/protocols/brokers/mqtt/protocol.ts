@@ -101,10 +101,10 @@ export const mqtt: Protocol<Config, State, Message, string, Request> = {
     }
     if (layer === 'config' && state.role !== 'broker') return conclude(self, state, followQuality(self, state));
     if (layer !== 'tcp') return state;
-    const news = data as ConnectionEnded;
-    if (state.role === 'broker') return hear(self, state, news);
-    return news.connection === state.connection && state.phase !== 'away'
-      ? goOnStopping(self, lose(self, state, state.phase === 'connecting' && !news.closed ? 'refused' : null))
+    const notice = data as ConnectionEnded;
+    if (state.role === 'broker') return hear(self, state, notice);
+    return notice.connection === state.connection && state.phase !== 'away'
+      ? goOnStopping(self, lose(self, state, state.phase === 'connecting' && !notice.closed ? 'refused' : null))
       : state;
   },
   afterDiskLoss: (disk) =>

@@ -1,5 +1,5 @@
 import type { RunEnd } from '../../../core/model/result.ts';
-import { metricResult, singleBrokerResult, tellHolder } from '../../shared/results.ts';
+import { metricResult, singleBrokerResult, describeHolder } from '../../shared/results.ts';
 import type { State } from './state.ts';
 
 /** The brokers that lead quorum queues. */
@@ -12,5 +12,5 @@ function listLeaders({ running }: RunEnd<State>) {
 /** A queue without a leader states its missing majority as a condition. */
 export const rabbitmqResult = singleBrokerResult<State>(
   (changed, without) =>
-    tellHolder('leader', listLeaders(changed), []) ?? metricResult('messagesHandledAgain')(changed, without),
+    describeHolder('leader', listLeaders(changed), []) ?? metricResult('messagesHandledAgain')(changed, without),
 );

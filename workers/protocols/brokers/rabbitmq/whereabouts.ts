@@ -72,8 +72,8 @@ function consumerRow(node: NodeId, queues: readonly Queue[], worldView: WorldVie
 /** @param shown the items of the other rows. A finished message stays there until its acknowledgement has arrived. */
 function endedRows(ledger: Ledger, shown: ReadonlySet<string>, worldView: WorldView): readonly QueueRow[] {
   const lostItems: QueueItem[] = [];
-  const { lost } = accountsOf(ledger, rabbitmqHoldings, worldView, (copy, fate) => {
-    if (fate === 'lost') lostItems.push(itemOf(copy, 'failed'));
+  const { lost } = accountsOf(ledger, rabbitmqHoldings, worldView, (copy, outcome) => {
+    if (outcome === 'lost') lostItems.push(itemOf(copy, 'failed'));
   });
   const handled = [...tableValues(ledger.done), ...tableValues(ledger.open)]
     .filter(({ attempts }) => attempts.some(({ end }) => end === 'handled'))

@@ -163,12 +163,12 @@ function open(self: Process, state: State, pipe: Pipe): State {
   return withPipe(self, state, flush(self, { ...pipe, isOpen: true }));
 }
 
-export function hear(self: Process, state: State, news: ConnectionEnded | SocketWritable | SocketInfo): State {
-  const pipe = pipeAt(state, news.peer, news.connection);
+export function hear(self: Process, state: State, notice: ConnectionEnded | SocketWritable | SocketInfo): State {
+  const pipe = pipeAt(state, notice.peer, notice.connection);
   if (!pipe) return state;
-  if (news.kind === 'ended') return disconnected(self, state, pipe);
+  if (notice.kind === 'ended') return disconnected(self, state, pipe);
   const freed =
-    news.kind === 'info' ? grown(pipe, news.window) : { ...pipe, asked: false, credit: pipe.buffer - news.left };
+    notice.kind === 'info' ? grown(pipe, notice.window) : { ...pipe, asked: false, credit: pipe.buffer - notice.left };
   return withPipe(self, state, flush(self, freed));
 }
 

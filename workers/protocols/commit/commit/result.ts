@@ -1,7 +1,7 @@
-import type { ResultTeller } from '../../../core/model/result.ts';
+import type { ResultDescriber } from '../../../core/model/result.ts';
 import type { State } from './state.ts';
 
-export const commitResult: ResultTeller<State> = ({ running }) => {
+export const commitResult: ResultDescriber<State> = ({ running }) => {
   const managers = running.filter(({ state }) => state.role === 'manager');
   const inPhase = (...phases: State['phase'][]) =>
     managers.filter(({ state }) => phases.includes(state.phase)).map(({ node }) => node);

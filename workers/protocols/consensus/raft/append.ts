@@ -122,7 +122,7 @@ function refuse(
 }
 
 /** The maximum number of deleted entries that are listed in the note about a truncation. */
-const DELETED_TOLD = 16;
+const DELETED_LISTED = 16;
 
 /** How many of the received entries, from the first on, are already in the follower's log. */
 function countKnown(log: State['log'], prevLogIndex: number, entries: AppendEntries['entries']): number {
@@ -171,7 +171,9 @@ function appendNewEntries(
   };
   if (kept !== state.log) {
     const mine = entryAt(state.log, lastKept + 1)?.term ?? 0;
-    const gone = sliceLog(state.log, lastKept + 1, DELETED_TOLD).map((entry) => `${entry.term} ${commandText(entry)}`);
+    const gone = sliceLog(state.log, lastKept + 1, DELETED_LISTED).map(
+      (entry) => `${entry.term} ${commandText(entry)}`,
+    );
     self.note('raft.truncate', {
       ...args,
       deleted: state.log.lastIndex - lastKept,

@@ -29,7 +29,7 @@ const server: Server = {
   round: 0,
 };
 
-type Happening = {
+type ScriptedEvent = {
   readonly node: string;
   readonly state: Partial<Server>;
   readonly start?: boolean;
@@ -37,12 +37,12 @@ type Happening = {
 };
 
 /** Lets one check see what happens, and returns what it says each time something is wrong. */
-function judge(name: string, happenings: readonly Happening[]): NoteArgs[] {
+function judge(name: string, script: readonly ScriptedEvent[]): NoteArgs[] {
   const invariant = raftInvariants.find((candidate) => candidate.name === name)!;
   const states = new Map<string, Json>();
   const wrong: NoteArgs[] = [];
   let value = invariant.initial;
-  for (const [number, { node, state, start, note }] of happenings.entries()) {
+  for (const [number, { node, state, start, note }] of script.entries()) {
     states.set(node, { ...server, ...state });
     const event: TapeEvent = {
       event: number,
@@ -77,18 +77,18 @@ function judge(name: string, happenings: readonly Happening[]): NoteArgs[] {
   return wrong;
 }
 
-const leads = (node: string, currentTerm: number, log: Log): Happening => ({
+const leads = (node: string, currentTerm: number, log: Log): ScriptedEvent => ({
   node,
   state: { role: 'leader', currentTerm, log },
   note: ['raft.leader'],
 });
-const has = (node: string, log: Log): Happening => ({ node, state: { log } });
-const commits = (node: string, currentTerm: number, log: Log, commitIndex: number): Happening => ({
+const has = (node: string, log: Log): ScriptedEvent => ({ node, state: { log } });
+const commits = (node: string, currentTerm: number, log: Log, commitIndex: number): ScriptedEvent => ({
   node,
   state: { role: 'leader', currentTerm, log, commitIndex },
   note: ['raft.commit', { index: commitIndex }],
 });
-const applies = (node: string, log: Log, index: number): Happening => ({
+const applies = (node: string, log: Log, index: number): ScriptedEvent => ({
   node,
   state: { log },
   note: ['raft.apply', { index }],
@@ -192,7 +192,7 @@ describe('Figure 3 of the extended Raft paper', () => {
 
 describe('Figure 2 of the extended Raft paper', () => {
   test('a server votes for one candidate a term, and remembers it after a crash', () => {
-    const votes = (votedFor: string, currentTerm: number, start = false): Happening => ({
+    const votes = (votedFor: string, currentTerm: number, start = false): ScriptedEvent => ({
       node: 'a',
       state: { votedFor, currentTerm },
       start,
@@ -203,12 +203,12 @@ describe('Figure 2 of the extended Raft paper', () => {
     ).toEqual([{ node: 'a', term: 1, first: 'b', second: 'c' }]);
   });
   test('currentTerm increases, across crashes too', () => {
-    const term = (currentTerm: number, start = false): Happening => ({ node: 'a', state: { currentTerm }, start });
+    const term = (currentTerm: number, start = false): ScriptedEvent => ({ node: 'a', state: { currentTerm }, start });
     expect(judge('raft.term-monotonic', [term(1), term(3), term(3, true)])).toEqual([]);
     expect(judge('raft.term-monotonic', [term(3), term(0, true)])).toEqual([{ node: 'a', was: 3, term: 0 }]);
   });
   test('commitIndex increases, and begins again only with a start', () => {
-    const commit = (commitIndex: number, start = false): Happening => ({
+    const commit = (commitIndex: number, start = false): ScriptedEvent => ({
       node: 'a',
       state: { commitIndex, log: logOf(1, 1, 1) },
       start,
@@ -251,7 +251,7 @@ describe('an entry is committed once it is on a majority of the servers (section
 
 describe('the leader retries until all followers store all log entries (section 5.3)', () => {
   /** Heartbeats of `a`, each begun when `b` has answered the one before; `at` says how far `b` is by then. */
-  const beats = (count: number, at: (beat: number) => Partial<Progress>): Happening[] =>
+  const beats = (count: number, at: (beat: number) => Partial<Progress>): ScriptedEvent[] =>
     Array.from({ length: count }, (_item, beat) => {
       const known: Progress = {
         server: 'b',
@@ -288,7 +288,7 @@ describe('the leader retries until all followers store all log entries (section 
 });
 
 test('a leader that answers from its lease is the newest one (dissertation, section 6.4.1)', () => {
-  const reads = (node: string, currentTerm: number): Happening => ({
+  const reads = (node: string, currentTerm: number): ScriptedEvent => ({
     node,
     state: { role: 'leader', currentTerm },
     note: ['raft.read-lease'],

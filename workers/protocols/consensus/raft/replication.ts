@@ -130,7 +130,7 @@ export function appendOwn(self: Process, state: State, entry: Entry): State {
   const longer = draftOfState(state);
   longer.log = appendToLog(state.log, [entry]);
   longer.syncing = hasUnsyncedWrites(self, state);
-  return advanceCommit(self, replicate(self, longer, 'news'));
+  return advanceCommit(self, replicate(self, longer, 'entries'));
 }
 
 /** Sends the followers a new commit index at once, as etcd does, because their clients are waiting for it. */
@@ -139,13 +139,17 @@ export function announceCommit(self: Process, state: State): State {
 }
 
 /**
- * Sends AppendEntries to the followers. New entries (`news`) and a new commit index (`commit`) are not sent to
+ * Sends AppendEntries to the followers. New entries (`entries`) and a new commit index (`commit`) are not sent to
  * followers whose log position is still being probed.
  */
-function replicate(self: Process, state: State, reason: 'election' | 'heartbeat' | 'read' | 'news' | 'commit'): State {
+function replicate(
+  self: Process,
+  state: State,
+  reason: 'election' | 'heartbeat' | 'read' | 'entries' | 'commit',
+): State {
   const messages: Outgoing[] = [];
   const progress = state.progress.map((follower) => {
-    if (reason === 'news' && (follower.probing || follower.nextIndex > state.log.lastIndex)) return follower;
+    if (reason === 'entries' && (follower.probing || follower.nextIndex > state.log.lastIndex)) return follower;
     if (reason === 'commit' && follower.probing) return follower;
     return putMessage(self, state, follower, messages, reason === 'heartbeat');
   });
@@ -310,8 +314,8 @@ function onAppendAccepted(self: Process, state: State, place: number, known: Pro
 function onAppendRefused(self: Process, state: State, place: number, known: Progress, reply: Reply): State {
   const heard: Progress = { ...known, heardAt: self.monotonic, round: Math.max(known.round, reply.round) };
   const prevLogIndex = reply.matchIndex;
-  const isNews = heard.probing ? prevLogIndex === heard.nextIndex - 1 : prevLogIndex >= heard.matchIndex;
-  if (!isNews) {
+  const isCurrent = heard.probing ? prevLogIndex === heard.nextIndex - 1 : prevLogIndex >= heard.matchIndex;
+  if (!isCurrent) {
     noteLateReply(self, state, heard.server, reply);
     return withProgress(state, place, heard);
   }

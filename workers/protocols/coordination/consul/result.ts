@@ -1,13 +1,13 @@
-import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
-import { tellHolder } from '../../shared/results.ts';
+import type { ResultDescriber, RunEnd } from '../../../core/model/result.ts';
+import { describeHolder } from '../../shared/results.ts';
 import type { State } from './state.ts';
 
 function listHolders({ running }: RunEnd<State>) {
   return running.filter(({ state }) => state.role === 'instance' && state.holds).map(({ node }) => node);
 }
 
-export const consulResult: ResultTeller<State> = (changed, without) => {
-  const lock = tellHolder('lock', listHolders(changed), listHolders(without));
+export const consulResult: ResultDescriber<State> = (changed, without) => {
+  const lock = describeHolder('lock', listHolders(changed), listHolders(without));
   const reader = changed.running.find(({ state }) => state.role === 'reader');
   const found = reader?.state.role === 'reader' ? reader.state.found.at(-1) : undefined;
   if (lock || !reader || !found) return lock;

@@ -1,4 +1,4 @@
-import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
+import type { ResultDescriber, RunEnd } from '../../../core/model/result.ts';
 import { tableGet } from '../../../core/util/table.ts';
 import type { State } from './state.ts';
 
@@ -7,7 +7,7 @@ function countDeclaring({ running }: RunEnd<State>, node: string): number {
   return running.filter(({ state }) => tableGet(state.members, node)?.standing === 'dead').length;
 }
 
-export const gossipResult: ResultTeller<State> = (changed, without) => {
+export const gossipResult: ResultDescriber<State> = (changed, without) => {
   const counts = changed.worldView.nodes.map((node) => ({ node, count: countDeclaring(changed, node) }));
   const dead = counts.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count);
   const told = dead.find(({ node }) => countDeclaring(without, node) === 0) ?? dead[0];

@@ -52,8 +52,8 @@ export const zookeeper: Protocol<Config, State, Message, string, Request> = {
   },
   told(self, state, layer, data) {
     if (layer !== 'tcp') return state;
-    const news = data as ConnectionEnded;
-    if (state.role === 'server') return hearEnd(self, state, news);
-    return state.role === 'client' ? endAtProgram(self, state, news.connection) : state;
+    const notice = data as ConnectionEnded;
+    if (state.role === 'server') return hearEnd(self, state, notice);
+    return state.role === 'client' ? endAtProgram(self, state, notice.connection) : state;
   },
 };

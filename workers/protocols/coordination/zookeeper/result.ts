@@ -1,10 +1,10 @@
-import type { ResultTeller } from '../../../core/model/result.ts';
-import { metricResult, nodesInRole, tellHolder } from '../../shared/results.ts';
+import type { ResultDescriber } from '../../../core/model/result.ts';
+import { metricResult, nodesInRole, describeHolder } from '../../shared/results.ts';
 
 /** The ensemble's leader if that has changed, and otherwise what the clients use the ensemble for. */
-export const zookeeperResult: ResultTeller = (changed, without) => {
+export const zookeeperResult: ResultDescriber = (changed, without) => {
   const holder = (position: 'leader' | 'lock', ...roles: string[]) =>
-    tellHolder(position, nodesInRole(changed, ...roles), nodesInRole(without, ...roles));
+    describeHolder(position, nodesInRole(changed, ...roles), nodesInRole(without, ...roles));
   const hasChanged = (...roles: string[]): boolean =>
     nodesInRole(changed, ...roles).join() !== nodesInRole(without, ...roles).join();
   if (hasChanged('leader')) return holder('leader', 'leader');

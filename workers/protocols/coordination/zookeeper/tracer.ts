@@ -45,10 +45,10 @@ class RequestTrace implements UnitTrace {
     const isAtClient = node === this.#client;
     const sent = effects.find((effect) => effect.kind === 'send' && this.#isOwn(effect.message, node, effect.to));
     if (isAtClient && sent && !this.#session) return this.#begin(event, worldView);
-    const ofLock = notes.filter(({ key }) => isAtClient && this.outlastsFate() && OF_LOCK.includes(key));
+    const ofLock = notes.filter(({ key }) => isAtClient && this.continuesAfterOutcome() && OF_LOCK.includes(key));
     this.#lockNote = ofLock.at(-1)?.key ?? this.#lockNote;
-    if (ofLock.length > 0 && !this.outlastsFate()) this.end = event;
-    const ofHolders = notes.filter(({ key }) => this.outlastsFate() && OF_HOLDERS.includes(key));
+    if (ofLock.length > 0 && !this.continuesAfterOutcome()) this.end = event;
+    const ofHolders = notes.filter(({ key }) => this.continuesAfterOutcome() && OF_HOLDERS.includes(key));
     this.#hasExpired ||= ofHolders.some(({ key }) => key === 'zookeeper.expired');
     if (this.#isAnswered) return [...ofHolders, ...ofLock];
     this.#isAnswered = isAtClient && input.kind === 'receive' && this.#isOwn(input.message, node);
@@ -77,13 +77,13 @@ class RequestTrace implements UnitTrace {
   }
 
   /** The client still waits for the lock, so the story goes on after its request is answered. */
-  outlastsFate(): boolean {
+  continuesAfterOutcome(): boolean {
     return this.#lockNote !== undefined && this.#lockNote !== 'zookeeper.lock';
   }
 
   verdict(isDone: boolean) {
     if (!isDone || this.#lockNote === undefined) return undefined;
-    return this.outlastsFate()
+    return this.continuesAfterOutcome()
       ? { en: 'It has no lock by the end of the run.', zh: '到运行结束仍未拿到锁。' }
       : { en: 'It gets the lock after {delay}.', zh: '{delay} 后拿到了锁。' };
   }
@@ -94,7 +94,8 @@ class RequestTrace implements UnitTrace {
       if (this.#hasExpired) return { en: 'Meanwhile a session has timed out.', zh: '其间有一个会话超时。' };
       return { en: 'By then no znode is ahead of its own.', zh: '此时它前面已没有别的节点。' };
     }
-    if (!isDone || !this.outlastsFate() || state?.role !== 'client' || state.work.step !== 'waits') return null;
+    if (!isDone || !this.continuesAfterOutcome() || state?.role !== 'client' || state.work.step !== 'waits')
+      return null;
     const { before } = state.work;
     return { en: `It waits until ${before} is deleted.`, zh: `它要等 ${before} 被删除。` };
   }

@@ -1,7 +1,7 @@
 // One side crashes while a page loads, and starts again: what was being said over the old connection is said to nobody.
 import { describe, expect, test } from 'vitest';
 import { applySettings } from '../../../io/scenarios/settings.ts';
-import type { DiskFate } from '../../../core/model/intervention.ts';
+import type { DiskAfterCrash } from '../../../core/model/intervention.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
@@ -16,7 +16,7 @@ import { pageLoad } from '../scenarios/web/page-load.ts';
  * `node` is down for 40 ms while two files are being written. After a power failure nobody is told so: only the next
  * segment, or the next request, shows it.
  */
-function crashed(scenario: Scenario, node: string, disk: DiskFate = 'kept', set: JsonObject = {}): Run {
+function crashed(scenario: Scenario, node: string, disk: DiskAfterCrash = 'kept', set: JsonObject = {}): Run {
   const processes = scenario.processes.map((process) =>
     process.protocol === 'http' && scenario !== chunks
       ? {

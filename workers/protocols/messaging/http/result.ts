@@ -1,7 +1,7 @@
-import type { ResultTeller } from '../../../core/model/result.ts';
+import type { ResultDescriber } from '../../../core/model/result.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
 
-export const httpResult: ResultTeller = (changed, without) => {
+export const httpResult: ResultDescriber = (changed, without) => {
   const [now, before] = [changed.metric('pageCompleteMs'), without.metric('pageCompleteMs')];
   if (now === null) return { key: 'answer.page.none', args: {} };
   const args = { now: formatFigure('Ms', now), before: formatFigure('Ms', before ?? '∞') };

@@ -1,4 +1,4 @@
-/** The fate of all messages: a record that metrics and charts fold from the tape. */
+/** The outcome of all messages: a record that metrics and charts fold from the tape. */
 import { isNote } from '../../../core/model/note.ts';
 import type { Effect, TapeEvent, Input } from '../../../core/model/event.ts';
 import type { Fold, WorldView } from '../../../core/model/invariant.ts';

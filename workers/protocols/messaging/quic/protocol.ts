@@ -50,8 +50,8 @@ function withConnection(state: State, connection: Connection): State {
 
 /** A connection has ended: its queued data is lost, and its users are notified. */
 function lose(self: Process, state: State, { id, peer, queue, flight }: Connection): State {
-  const news: ConnectionEnded = { kind: 'ended', closed: false, peer, connection: 0 };
-  for (const follower of self.followers) self.tell(follower, news);
+  const notice: ConnectionEnded = { kind: 'ended', closed: false, peer, connection: 0 };
+  for (const follower of self.followers) self.tell(follower, notice);
   for (const { parcel } of [...flight.map(({ frame }) => frame), ...queue]) if (parcel) self.abandon(parcel);
   for (const timer of ['probe', 'acknowledge', 'late'] as const) self.clearTimer(`${timer}:${id}`);
   return { connections: state.connections.filter((other) => other.id !== id) };

@@ -70,10 +70,10 @@ function opened(self: Process, state: State, session: Session): State {
 }
 
 /** Ends a session: its waiting messages are dropped, and the programs above are notified. */
-function end(self: Process, state: State, session: Session, news: ConnectionEnded): State {
+function end(self: Process, state: State, session: Session, notice: ConnectionEnded): State {
   const { peer, connection, role } = session;
   for (const parcel of session.waiting) self.abandon(parcel);
-  for (const program of self.followers) self.tell(program, news);
+  for (const program of self.followers) self.tell(program, notice);
   const ended: Session = { ...session, open: false, ended: true, waiting: [] };
   return withSession(state, peer, connection, role === 'server' ? ended : null);
 }
@@ -84,8 +84,8 @@ function fail(self: Process, state: State, session: Session, error: Alert['alert
   const isCertificate = error !== 'bad_record_mac';
   // Records may still be on their way, and a socket that is closed with data unread resets its connection.
   tellTcp(self, isCertificate ? 'close' : 'abort', session);
-  const news: ConnectionEnded = { kind: 'ended', closed: false, peer, connection };
-  return end(self, state, session, isCertificate ? { ...news, certificateError: error } : news);
+  const notice: ConnectionEnded = { kind: 'ended', closed: false, peer, connection };
+  return end(self, state, session, isCertificate ? { ...notice, certificateError: error } : notice);
 }
 
 function failWithAlert(self: Process, state: State, session: Session, alert: Alert['alert']): State {
@@ -94,9 +94,9 @@ function failWithAlert(self: Process, state: State, session: Session, alert: Ale
 }
 
 /** A session ends with its connection. */
-function lose(self: Process, state: State, news: ConnectionEnded): State {
-  const session = sessionOf(state, news.peer, news.connection);
-  return session && !session.ended ? end(self, state, session, news) : state;
+function lose(self: Process, state: State, notice: ConnectionEnded): State {
+  const session = sessionOf(state, notice.peer, notice.connection);
+  return session && !session.ended ? end(self, state, session, notice) : state;
 }
 
 function greeted(self: Process, state: State, session: Session, requests = false): State {

@@ -1,6 +1,6 @@
-import type { ResultTeller } from '../../../core/model/result.ts';
+import type { ResultDescriber } from '../../../core/model/result.ts';
 
-export const udpResult: ResultTeller = (changed, without) => {
+export const udpResult: ResultDescriber = (changed, without) => {
   const [now, before] = [changed, without].map(({ running }) =>
     running.reduce((sum, { view }) => sum + view.numbers['received']!, 0),
   );

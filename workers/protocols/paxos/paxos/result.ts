@@ -1,4 +1,4 @@
-import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
+import type { ResultDescriber, RunEnd } from '../../../core/model/result.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { findMissingQuorum } from '../../shared/folds/quorum.ts';
 import { acceptorMajority, acceptorsOf, proposersOf } from './roles.ts';
@@ -46,7 +46,7 @@ export function findMissingAcceptors(worldView: WorldView, proposer?: string) {
   return findMissingQuorum(worldView, acceptorsOf(cluster), running, quorumOf(cluster));
 }
 
-export const paxosResult: ResultTeller<State> = (changed, without) => {
+export const paxosResult: ResultDescriber<State> = (changed, without) => {
   const [outcome = null, before = null] = [changed, without].map(({ agreement }) => agreement?.value);
   // The acceptors' disks no longer tell: learning the later value has overwritten the earlier one.
   const earlier = changed.violations.find(

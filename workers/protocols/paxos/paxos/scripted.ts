@@ -62,8 +62,8 @@ export function countReply(self: Process, scripted: ScriptedBallot, from: NodeId
   }
   const accepts = [...new Set([...scripted.accepts, from])];
   const said = { node, ballot, accepts: accepts.length, majority, value: wish.value };
-  const isNews = accepts.length === majority && scripted.accepts.length < majority;
-  if (isNews) self.note('paxos.chosen', { ...said, by: accepts });
+  const isNewlyChosen = accepts.length === majority && scripted.accepts.length < majority;
+  if (isNewlyChosen) self.note('paxos.chosen', { ...said, by: accepts });
   else self.note('paxos.accepted', { ...said, from });
   return { ...scripted, accepts };
 }

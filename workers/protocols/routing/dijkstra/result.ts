@@ -1,4 +1,4 @@
-import type { ResultTeller } from '../../../core/model/result.ts';
+import type { ResultDescriber } from '../../../core/model/result.ts';
 import { tableGet } from '../../../core/util/table.ts';
 import type { State } from './state.ts';
 
@@ -12,7 +12,7 @@ function pathTo(state: State, node: string): string[] {
   return predecessor ? [...pathTo(state, predecessor.node), node] : [node];
 }
 
-export const dijkstraResult: ResultTeller<State> = (changed, without) => {
+export const dijkstraResult: ResultDescriber<State> = (changed, without) => {
   // Below a routing protocol the search is not shown, and the routes are the result.
   const [now, before] = [changed, without].map(({ running }) =>
     running.find(({ state }) => state.phase !== 'computed'),

@@ -80,8 +80,8 @@ class Revision {
     self.installRoutes(state.routes);
     const followed = changes.findLast(({ to }) => to === self.config.destination);
     if (followed) self.note('distance-vector.distance', { node: self.id, to: followed.to, metric: followed.metric });
-    const news = changes.map(({ to }) => to).filter((to) => !before.untold.includes(to));
-    return { state: { ...state, previous: before.routes, untold: [...before.untold, ...news] }, changes };
+    const added = changes.map(({ to }) => to).filter((to) => !before.untold.includes(to));
+    return { state: { ...state, previous: before.routes, untold: [...before.untold, ...added] }, changes };
   }
 }
 

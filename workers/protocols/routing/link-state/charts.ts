@@ -56,11 +56,11 @@ function withNote(seen: Seen, node: NodeId, key: string, time: Nanoseconds): See
     return tableGet(seen.due, node) === undefined ? { ...seen, due: tableSet(seen.due, node, time) } : seen;
   }
   if (COMPUTED.test(key)) return { ...seen, due: tableRemove(seen.due, node) };
-  return ANNOUNCED.test(key) && isFreshNews(seen, time) ? { ...seen, announcedAt: time } : seen;
+  return ANNOUNCED.test(key) && isNewAnnouncement(seen, time) ? { ...seen, announcedAt: time } : seen;
 }
 
 /** Whether an announcement is the first, or comes when all routers have long dealt with the one before. */
-function isFreshNews({ announcedAt, due }: Seen, time: Nanoseconds): boolean {
+function isNewAnnouncement({ announcedAt, due }: Seen, time: Nanoseconds): boolean {
   return announcedAt === null || (time - announcedAt >= SECOND && tableValues(due).every((since) => since === time));
 }
 

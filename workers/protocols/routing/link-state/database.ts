@@ -65,8 +65,8 @@ function withRecent(
   replaced: ReadonlySet<NodeId>,
 ): readonly NodeId[] {
   const kept = replaced.size === 0 ? recent : recent.filter((origin) => !replaced.has(origin));
-  const news = copies.slice(-RECENT_MAX).map(({ lsa }) => lsa.origin);
-  return [...kept.slice(Math.max(0, kept.length + news.length - RECENT_MAX)), ...news];
+  const origins = copies.slice(-RECENT_MAX).map(({ lsa }) => lsa.origin);
+  return [...kept.slice(Math.max(0, kept.length + origins.length - RECENT_MAX)), ...origins];
 }
 
 function withFlushed(flushed: readonly NodeId[], copies: readonly Copy[]): readonly NodeId[] {

@@ -63,6 +63,6 @@ export const routerMaps: ChartFold = {
       const config = configOf(linkState, worldView, node);
       return config && !config.segments.includes(node) ? [mapOf(node, config, time, worldView)] : [];
     });
-    return { diagrams: [{ kind: 'maps', news: 'LinkStateUpdate', routers }] };
+    return { diagrams: [{ kind: 'maps', updateKind: 'LinkStateUpdate', routers }] };
   },
 };

@@ -204,7 +204,7 @@ const learnt = new WeakMap<readonly NodeId[], readonly Version[]>();
 const LARGE = 200;
 /** The maximum number of LSAs that a router reports to the page as known, for drawing how an LSA spreads. */
 const KNOWN_MAX = 64;
-const TOLD_OF_LARGE = 16;
+const LISTED_OF_LARGE = 16;
 
 function isLarge({ size }: Database): boolean {
   return size > LARGE;
@@ -216,7 +216,7 @@ function isLarge({ size }: Database): boolean {
  */
 function versionsOf({ database, recent }: State): readonly Version[] {
   return getOrInsert(learnt, recent, () => {
-    const told = isLarge(database) ? recent.slice(-TOLD_OF_LARGE) : recent;
+    const told = isLarge(database) ? recent.slice(-LISTED_OF_LARGE) : recent;
     return told.flatMap((origin) => {
       const record = findLsaRecord(database, origin);
       return record ? [versionOf(record.copy.lsa)] : [];

@@ -83,7 +83,7 @@ function offerFor(self: Process, choice: Choice | undefined, neighbour: Neighbou
 }
 
 /** The announcements and withdrawals that are pending for a neighbour. */
-function newsFor(self: Process, state: State, neighbour: Neighbour): (readonly [string, Offer | null])[] {
+function changedOffers(self: Process, state: State, neighbour: Neighbour): (readonly [string, Offer | null])[] {
   return neighbour.waiting
     .map((to) => [to, offerFor(self, tableGet(state.choices, to), neighbour)] as const)
     .filter(([to, offer]) => !isKnown(offer, tableGet(neighbour.told, to)));
@@ -95,7 +95,7 @@ function advertise(self: Process, state: State, neighbour: Neighbour): Neighbour
     self.setTimer(`advertise:${neighbour.link}`, Math.max(0, neighbour.heldUntil - self.monotonic));
     return neighbour;
   }
-  const offers = newsFor(self, state, neighbour);
+  const offers = changedOffers(self, state, neighbour);
   if (offers.length === 0) return neighbourWith(neighbour, { waiting: [] });
   const number = neighbour.sent + 1;
   self.send(neighbour.node, { kind: 'Update', number, offers }, neighbour.link);

@@ -11,7 +11,7 @@ const ARRIVALS = ['probe.received', 'probe.gap', 'probe.late', 'probe.duplicate'
 /** Drop reasons that can hit a probe on a working route. */
 const MISHAPS: readonly DropReason[] = ['loss', 'queue', 'checksum', 'hand'];
 
-/** By sender: whether its newest probe with a known fate had a route, and when that probe was sent. */
+/** By sender: whether its newest probe with a known outcome had a route, and when that probe was sent. */
 type Streams = Table<{ readonly hasRoute: boolean; readonly sentAt: Nanoseconds }>;
 
 /** `pings` maps each packet of a ping to the ping's first packet. */

@@ -46,7 +46,7 @@ function trace(key: string): UnitTrace {
       return isStillBroken ? [{ key: 'route.dropped', args: hop }] : [];
     },
     carries: ({ packet }) => packets.has(packet),
-    outlastsFate: () => stale !== undefined,
+    continuesAfterOutcome: () => stale !== undefined,
   };
 }
 

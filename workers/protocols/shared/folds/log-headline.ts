@@ -3,7 +3,7 @@ import { isNote, type NoteKey } from '../../../core/model/note.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
-import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
+import type { ResultDescriber, RunEnd } from '../../../core/model/result.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { REFUSED, type AccountDraft } from '../../../core/model/work/account.ts';
@@ -287,7 +287,7 @@ function listVoters({ running, agreement }: RunEnd): NodeId[] {
   return [...new Set([...votersOld, ...voters])].sort();
 }
 
-function logResult(cluster: Cluster): ResultTeller {
+function logResult(cluster: Cluster): ResultDescriber {
   return (changed, without) => {
     const [node = null, before = null] = [changed, without].map(({ agreement }) => agreement?.value);
     if (node === null) return { key: 'answer.majority.none', args: {} };

@@ -22,7 +22,7 @@ export type Publish = {
 };
 
 /** The client tells a waiting service the number of its message, and later whether the broker has taken it. */
-export type PublishNews =
+export type PublishReport =
   | { readonly kind: 'numbered'; readonly ref: number | string; readonly number: number }
   | { readonly kind: 'published'; readonly number: number; readonly ok: boolean };
 

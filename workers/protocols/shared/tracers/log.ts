@@ -96,7 +96,7 @@ class EntryTrace implements UnitTrace {
     return this.#hasJustStored || isSameJson(this.#log.entryIn(message, this.#proposal.index), this.#proposal.entry);
   }
 
-  outlastsFate(): boolean {
+  continuesAfterOutcome(): boolean {
     return !this.#isCommitted;
   }
 

@@ -12,7 +12,7 @@
  */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import type { Json } from '../../../core/util/json.ts';
-import type { Consumed, PublishNews, StoreResult } from '../../shared/layers/application.ts';
+import type { Consumed, PublishReport, StoreResult } from '../../shared/layers/application.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import {
@@ -71,8 +71,8 @@ export const service: Protocol<Config, State, Message, Timer, Request> = {
   told(self, state, layer, data) {
     if (state.role === 'balancer') return toldAtBalancer(self, state, layer, data);
     if (layer === 'config') return handled(self, state, (instance) => reconfigureInstance(self, instance));
-    const news = data as ConnectionEnded | Consumed | PublishNews | StoreResult;
-    return handled(self, state, (instance) => toldAtInstance(self, instance, layer, news));
+    const notice = data as ConnectionEnded | Consumed | PublishReport | StoreResult;
+    return handled(self, state, (instance) => toldAtInstance(self, instance, layer, notice));
   },
   stop(self, state) {
     if (state.role !== 'balancer') return handled(self, state, (instance) => stopInstance(self, instance));

@@ -329,10 +329,10 @@ function expireFor(self: Process, state: BrokerState, timer: string): BrokerStat
 /** A leader that cannot be reached is asked again a little later (`replica.fetch.backoff.ms`). */
 const BACKOFF = 1_000 * MILLISECOND;
 
-function hungUp(self: Process, state: BrokerState, news: ConnectionEnded): BrokerState {
-  const lost = endpointOf(state.lines, news);
+function hungUp(self: Process, state: BrokerState, notice: ConnectionEnded): BrokerState {
+  const lost = endpointOf(state.lines, notice);
   // A broker notices a closed connection only when its second answer fails, so it reads one more request.
-  const dropped = state.unread.filter(({ request }) => connectionOf(request) === news.connection).slice(1);
+  const dropped = state.unread.filter(({ request }) => connectionOf(request) === notice.connection).slice(1);
   const unread = state.unread.filter((each) => !dropped.includes(each));
   if (lost === null) return { ...state, unread };
   self.setTimer('follow', BACKOFF, true);

@@ -115,7 +115,7 @@ export function produce(
   return wrote(self, after, partitions, null);
 }
 
-/** With `acks=0` the producer gets no response, so only these notes record the fate of its messages. */
+/** With `acks=0` the producer gets no response, so only these notes record the outcome of its messages. */
 function noteUnconfirmed(self: Process, { entries }: Batch, { partition, error, offset }: Result): void {
   const form = error === 'NOT_LEADER_OR_FOLLOWER' ? 'misdirected' : null;
   if (error !== 'NONE') return noteLost(self, entries, readersOf(self, topicOf(partition)), form);

@@ -6,8 +6,8 @@ import type { State } from '../state.ts';
 import { changeMembers, refusalOf, type Change } from './configuration.ts';
 import { allMembers, configurationAt } from './members.ts';
 
-/** @param isNews the roster has just changed, so a refusal that may last is noted */
-export function followRoster(self: Process, state: State, isNews = false): State {
+/** @param hasChanged the roster has just changed, so a refusal that may last is noted */
+export function followRoster(self: Process, state: State, hasChanged = false): State {
   const { joined, dismissed } = self.roster ?? emptyRoster;
   if (state.role !== 'leader' || joined.length + dismissed.length === 0) return state;
   const answers = (server: NodeId): boolean => server === self.id || self.handshake?.(server) === 'accepted';
@@ -23,7 +23,7 @@ export function followRoster(self: Process, state: State, isNews = false): State
     ...going.map((server): Change => ({ kind: 'remove-server', server })),
   ];
   const find = (refusal: string | null) => changes.find((change) => refusalOf(self, state, change) === refusal);
-  const next = find(null) ?? (isNews && find('raft.change-refused-health'));
+  const next = find(null) ?? (hasChanged && find('raft.change-refused-health'));
   return next ? changeMembers(self, state, next) : state;
 }
 

@@ -14,7 +14,7 @@ export function receiveInstallSnapshotReply(self: Process, state: State, from: N
   const known = state.progress.find(({ server }) => server === from);
   const isMine = state.role === 'leader' && reply.term === state.currentTerm && reply.round > 0;
   const { snapshot } = state;
-  if (!isMine || !known || !snapshot || !isNews(snapshot, known, reply)) {
+  if (!isMine || !known || !snapshot || !isCurrent(snapshot, known, reply)) {
     noteLateReply(self, state, from, reply);
     return isMine && known ? withProgress(state, heard(self, known, reply)) : state;
   }
@@ -36,7 +36,7 @@ export function receiveInstallSnapshotReply(self: Process, state: State, from: N
  * Whether a follower's reply changes how much of the current snapshot it is known to have. A lower offset than before
  * is believed only if the reply belongs to a newer heartbeat round; otherwise it is a late reply.
  */
-function isNews({ lastIncludedIndex }: Snapshot, { snapshotOffset, round }: Progress, reply: Reply): boolean {
+function isCurrent({ lastIncludedIndex }: Snapshot, { snapshotOffset, round }: Progress, reply: Reply): boolean {
   if (snapshotOffset === null || reply.lastIncludedIndex !== lastIncludedIndex) return false;
   return reply.done || reply.offset > snapshotOffset || (reply.offset < snapshotOffset && reply.round > round);
 }

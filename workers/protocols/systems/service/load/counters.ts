@@ -11,7 +11,7 @@ import { joinNames } from '../../../../core/util/names.ts';
 import { emptyTable, tableGet, tableMap, tableSet, tableValues, type Table } from '../../../../core/util/table.ts';
 import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
-import { chargeEvent, noCharges, type Charges } from './charges.ts';
+import { attributeEvent, noAttribution, type Attribution } from './attribution.ts';
 import { failureNotes, isFailedCall } from './failures.ts';
 import { busyTimes, type BusyTimes } from './utilisation.ts';
 
@@ -34,14 +34,14 @@ export type Snapshot = {
   readonly time: Nanoseconds;
   readonly busy: Table<BusyTimes>;
   readonly traffic: Table<readonly Traffic[]>;
-  readonly charges: Charges['byPlace'];
+  readonly siteTotals: Attribution['byPlace'];
 };
 
 /** The counts of one node, and those of its calls by their destination. */
 type OfNode = { readonly own: Mutable<NodeCounts>; calls: Table<Mutable<CallCounts>> };
 
 /** Mutated in place. */
-export type Counters = { nodes: Table<OfNode>; charges: Charges };
+export type Counters = { nodes: Table<OfNode>; attribution: Attribution };
 
 export const noNodeCounts: NodeCounts = { done: 0, failed: 0, peak: 0, takenOut: 0 };
 export const firstSnapshot: Snapshot = {
@@ -50,16 +50,16 @@ export const firstSnapshot: Snapshot = {
   calls: emptyTable(),
   busy: emptyTable(),
   traffic: emptyTable(),
-  charges: emptyTable(),
+  siteTotals: emptyTable(),
 };
-export const noCounters: Counters = { nodes: emptyTable(), charges: noCharges };
+export const noCounters: Counters = { nodes: emptyTable(), attribution: noAttribution };
 
-export function copyCounters({ nodes, charges }: Counters): Counters {
+export function copyCounters({ nodes, attribution }: Counters): Counters {
   const copies = tableMap(nodes, ({ own, calls }) => ({
     own: { ...own },
     calls: tableMap(calls, (call) => ({ ...call })),
   }));
-  return { nodes: copies, charges };
+  return { nodes: copies, attribution };
 }
 
 const changes: NoteReaders<Mutable<NodeCounts>, unknown> = {
@@ -127,11 +127,11 @@ export function takeSnapshot(counters: Counters, worldView: WorldView, time: Nan
   const { links, traffic } = worldView;
   const busy = measureBusy(worldView, worldView.nodes, time);
   const byLink = links.reduce((table, { id }, at) => tableSet(table, id, traffic[at]!), firstSnapshot.traffic);
-  return { time, nodes, calls, busy, traffic: byLink, charges: counters.charges.byPlace };
+  return { time, nodes, calls, busy, traffic: byLink, siteTotals: counters.attribution.byPlace };
 }
 
 export function countEvent(counters: Counters, event: TapeEvent, worldView: WorldView, times: SystemTimes): Counters {
-  counters.charges = chargeEvent(counters.charges, event, worldView, times);
+  counters.attribution = attributeEvent(counters.attribution, event, worldView, times);
   countNotes(counters, event);
   return counters;
 }

@@ -10,7 +10,7 @@ import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { isWell } from '../../../../core/model/work/state.ts';
 import { grouped, maxBy } from '../../../../core/util/list.ts';
 import { tableGet } from '../../../../core/util/table.ts';
-import { chargesInPeriod } from './charges.ts';
+import { totalsInPeriod } from './attribution.ts';
 import { partName } from './locate.ts';
 import { findConsumerGroup, measureFlows, shareOfPeriod, workingInstances, type Part, type Period } from './parts.ts';
 import { findOutstanding, sumOf } from './places.ts';
@@ -53,7 +53,7 @@ function listBlocked(saturations: readonly Saturation[], full: readonly Limit[],
   const saturated = [...saturations.filter(({ utilisation }) => utilisation >= SATURATED), ...full].map(
     ({ name }) => name,
   );
-  const queues = chargesInPeriod(period).filter(
+  const queues = totalsInPeriod(period).filter(
     (each) => each.time > 0 && isFull(each) && saturated.includes(each.part),
   );
   const flows = measureFlows(period).toSorted((a, b) => b.rate - a.rate);
@@ -72,7 +72,7 @@ function listBlocked(saturations: readonly Saturation[], full: readonly Limit[],
 function listFull(parts: readonly Part[], period: Period): Limit[] {
   const { first, last, query } = period;
   const { offered } = query.period === 'whole' ? query.report.headline : query.report.headline.recent;
-  const all = chargesInPeriod(period);
+  const all = totalsInPeriod(period);
   const waitMin = Math.max(last.time - first.time, sumOf(all, 'time') / 3);
   const full = [...grouped(all.filter(isFull), ({ part }) => part)]
     .filter(([, own]) => sumOf(own, 'time') >= waitMin || sumOf(own, 'failed') > Math.max(1, offered / 100))

@@ -1,6 +1,6 @@
 /** Reads a system's counters: the load on its parts, its limit, and where requests failed and waited. */
 import type { Limit, PartLoad, SystemFold, SystemQuery } from '../../../../core/model/presentation/system.ts';
-import { sample } from './charges.ts';
+import { sample } from './attribution.ts';
 import {
   copyCounters,
   countedNotes,
@@ -39,7 +39,7 @@ export const systemLoad: SystemFold<Counters> = {
     const locator = new Locator(worldView, time, query);
     const snapshots = {
       first: start ? takeSnapshot(start.value, start.worldView, start.from) : firstSnapshot,
-      last: takeSnapshot({ ...counters, charges: sample(counters.charges, locator) }, worldView, time),
+      last: takeSnapshot({ ...counters, attribution: sample(counters.attribution, locator) }, worldView, time),
       query,
     };
     const parts = listParts(worldView);

@@ -1,4 +1,4 @@
-import type { ResultTeller, RunEnd } from '../../../../core/model/result.ts';
+import type { ResultDescriber, RunEnd } from '../../../../core/model/result.ts';
 import { configOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
 import type { State } from '../state.ts';
@@ -8,7 +8,7 @@ function listInstances({ running }: RunEnd<State>): string[] {
   return running.flatMap(({ state }) => (state.role !== 'balancer' && state.phase === 'ready' ? state.part : []));
 }
 
-export const serviceResult: ResultTeller<State> = (changed, without) => {
+export const serviceResult: ResultDescriber<State> = (changed, without) => {
   const [now, before] = [listInstances(changed), listInstances(without)];
   const count = (parts: readonly string[], part: string): number => parts.filter((each) => each === part).length;
   const { worldView } = changed;

@@ -126,10 +126,10 @@ function seeHandOver(writes: DualWrites, event: TapeEvent, node: NodeId, worldVi
 
 const ARRIVALS = ['broker.store', 'broker.deliver', 'broker.confirm'] as const;
 const DROPS = ['broker.lose', 'rabbitmq.unconfirmed'] as const;
-const FATES = new Set<string>([...ARRIVALS, ...DROPS]);
+const OUTCOMES = new Set<string>([...ARRIVALS, ...DROPS]);
 
 /** What a broker loses after it has taken it is counted in its own metrics. */
-function seeFate(writes: DualWrites, { process }: TapeEvent, note: string, args: NoteArgs): DualWrites {
+function seeOutcome(writes: DualWrites, { process }: TapeEvent, note: string, args: NoteArgs): DualWrites {
   const { node, origin = node, number, form } = args as Partial<Notes['broker.lose']>;
   const copy = `${process} ${origin} ${number}`;
   const key = tableGet(writes.copies, copy);
@@ -147,7 +147,7 @@ function see(before: DualWrites, event: TapeEvent, worldView: WorldView): DualWr
   let writes = before;
   if (node !== null) writes = (isEventOf(service, event) ? seeService : seeHandOver)(writes, event, node, worldView);
   for (const effect of effects) {
-    if (isNote(effect) && FATES.has(effect.key)) writes = seeFate(writes, event, effect.key, effect.args);
+    if (isNote(effect) && OUTCOMES.has(effect.key)) writes = seeOutcome(writes, event, effect.key, effect.args);
     if (effect.kind !== 'node' && effect.kind !== 'removed-node') continue;
     // A restart ends what the client had, too.
     const held = tableKeysWhere(writes.due, ({ holder }) => holder === effect.node);

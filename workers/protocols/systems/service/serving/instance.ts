@@ -4,7 +4,7 @@ import { emptyQueue } from '../../../shared/requests/queue.ts';
 import { emptyNumberMap, numberMapGet, numberMapValues } from '../../../../core/util/number-map.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import type { Consumed, Drain, PublishNews, StoreResult } from '../../../shared/layers/application.ts';
+import type { Consumed, Drain, PublishReport, StoreResult } from '../../../shared/layers/application.ts';
 import type { ConnectionEnded } from '../../../shared/layers/socket.ts';
 import { answer, releaseWorker } from './answer.ts';
 import { outcomeOf } from '../outcome.ts';
@@ -272,22 +272,22 @@ export function toldAtInstance(
   self: Process,
   instance: Instance,
   layer: string,
-  news: ConnectionEnded | Consumed | PublishNews | StoreResult,
+  notice: ConnectionEnded | Consumed | PublishReport | StoreResult,
 ): void {
-  switch (news.kind) {
+  switch (notice.kind) {
     case 'ended':
-      return disconnected(self, instance, news.peer);
+      return disconnected(self, instance, notice.peer);
     case 'message':
-      return consume(self, instance, news);
+      return consume(self, instance, notice);
     case 'numbered':
     case 'published':
-      return callEnded(self, instance, hearOfPublish(self, instance, layer, news));
+      return callEnded(self, instance, hearOfPublish(self, instance, layer, notice));
     case 'result': {
-      const outcome = news.ok ? 'ok' : 'overload';
+      const outcome = notice.ok ? 'ok' : 'overload';
       if (instance.role === 'database') {
-        return callEnded(self, instance, { job: news.ref, outcome }, news.primary ?? undefined);
+        return callEnded(self, instance, { job: notice.ref, outcome }, notice.primary ?? undefined);
       }
-      return callEnded(self, instance, settle(self, instance, news.ref, outcome));
+      return callEnded(self, instance, settle(self, instance, notice.ref, outcome));
     }
   }
 }

@@ -2,7 +2,7 @@
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import { numberMapGet, numberMapRemove, numberMapSet } from '../../../../core/util/number-map.ts';
 import { tableGet, tableRemove, tableSet } from '../../../../core/util/table.ts';
-import type { Handled, Publish, PublishNews } from '../../../shared/layers/application.ts';
+import type { Handled, Publish, PublishReport } from '../../../shared/layers/application.ts';
 import { timeoutFor, type Ended } from '../calling/calls.ts';
 import { listSteps } from '../endpoints.ts';
 import { nextId } from '../ids.ts';
@@ -30,16 +30,16 @@ export function publishMessage(self: Process, instance: Instance, job: Job, step
   return waitForPublish;
 }
 
-export function hearOfPublish(self: Process, instance: Instance, broker: string, news: PublishNews): Ended | null {
-  const key = `${broker} ${news.number}`;
-  if (news.kind === 'numbered') {
-    instance.publishing = tableSet(instance.publishing, key, news.ref);
+export function hearOfPublish(self: Process, instance: Instance, broker: string, notice: PublishReport): Ended | null {
+  const key = `${broker} ${notice.number}`;
+  if (notice.kind === 'numbered') {
+    instance.publishing = tableSet(instance.publishing, key, notice.ref);
     return null;
   }
   const ref = tableGet(instance.publishing, key) ?? 0;
   instance.publishing = tableRemove(instance.publishing, key);
-  if (typeof ref === 'number') return endPublish(self, instance, ref, news.ok ? 'ok' : 'error');
-  endRelay(self, instance, ref, news.ok);
+  if (typeof ref === 'number') return endPublish(self, instance, ref, notice.ok ? 'ok' : 'error');
+  endRelay(self, instance, ref, notice.ok);
   return null;
 }
 

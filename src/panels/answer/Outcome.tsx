@@ -58,7 +58,7 @@ export function FollowHeading({ session, followed: { sentBy } }: Props): ReactNo
 }
 
 /** Says what became of the followed request or message, and why. */
-export function Fate({ session, followed: { verdict, reasons } }: Props): ReactNode {
+export function Outcome({ session, followed: { verdict, reasons } }: Props): ReactNode {
   const language = useLanguage();
   const sentences = reasons.map((reason) => keyStepText(reason, longNames(session)));
   return (
@@ -77,12 +77,12 @@ function countEarlier({ store }: Session, { sentBy }: Followed): number {
   return together.findIndex(({ id }) => id === sentBy?.id);
 }
 
-/** The fate of the same request in the run `beside`. */
-export function FateBeside({ session, followed, beside }: Props & { readonly beside: Session }): ReactNode {
+/** The outcome of the same request in the run `beside`. */
+export function OutcomeBeside({ session, followed, beside }: Props & { readonly beside: Session }): ReactNode {
   const other = useFollowed(beside);
   const isSame =
     other?.unit.since === followed.unit.since && countEarlier(beside, other) === countEarlier(session, followed);
-  return isSame ? <Fate session={beside} followed={other} /> : null;
+  return isSame ? <Outcome session={beside} followed={other} /> : null;
 }
 
 /** A button for the next move (a repair, or a typical request after the slowest), and the delay's breakdown. */

@@ -12,7 +12,7 @@ import { writeSettings } from '../runs/changed-settings.ts';
 const NAME_MAX = 40;
 
 /** A note, or something else in the shape of a note, whose key begins with its source: `action.crash`. */
-export type Happening = {
+export type Observation = {
   readonly source: 'note' | 'action' | 'lost' | 'check' | 'supervise';
   readonly key: string;
   readonly args: NoteArgs;
@@ -76,18 +76,23 @@ function messageName(message: Json): string | null {
   return kind.slice(0, NAME_MAX) + (typeof number === 'number' ? ` ${number}` : '');
 }
 
-function listActions(event: TapeEvent, world: World): Happening[] {
+function listActions(event: TapeEvent, world: World): Observation[] {
   if (event.input.kind !== 'intervention' || !event.input.applied) return [];
   const action = event.input.intervention.do;
   if (action.kind === 'heal' && event.effects.length === 0) return [];
   const members = memberChangesIn(action);
-  const told = (kind: string, args: NoteArgs): Happening => ({ source: 'action', key: `action.${kind}`, args, event });
-  if (members.length === 0) return [told(action.kind, actionArgs(action, event, world))];
-  return members.map(({ member, copy }) => told(copy ? 'join' : 'leave', { node: copy?.id ?? member }));
+  const observe = (kind: string, args: NoteArgs): Observation => ({
+    source: 'action',
+    key: `action.${kind}`,
+    args,
+    event,
+  });
+  if (members.length === 0) return [observe(action.kind, actionArgs(action, event, world))];
+  return members.map(({ member, copy }) => observe(copy ? 'join' : 'leave', { node: copy?.id ?? member }));
 }
 
 /** @param notes the keys of the notes to list; by default all */
-export function happeningsOf(event: TapeEvent, { world }: Kernel, notes?: readonly string[]): Happening[] {
+export function observationsOf(event: TapeEvent, { world }: Kernel, notes?: readonly string[]): Observation[] {
   const { input, effects, node } = event;
   const found = listActions(event, world);
   if (input.kind === 'exit' && effects.some(({ kind }) => kind === 'removed-node')) {

@@ -1,4 +1,4 @@
-/** Charges each failed request to the place where it failed, and waiting time, by sampling, to where requests wait. */
+/** Attributes each failed request to the place where it failed, and waiting time, by sampling, to where requests wait. */
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { SystemTimes } from '../../../../core/model/presentation/system.ts';
@@ -11,14 +11,14 @@ import { FailureTracer, isFailure, type Causes } from './failures.ts';
 import { Locator, SAMPLES_A_WINDOW, type RequestSite } from './locate.ts';
 
 /** The waiting time and the failures that are counted at one place. `failedAt`: the time of the latest failure. */
-export type Charge = RequestSite & {
+export type SiteTotal = RequestSite & {
   readonly time: Nanoseconds;
   readonly failed: number;
   readonly failedAt: Nanoseconds;
 };
 
-export type Charges = {
-  readonly byPlace: Table<Charge>;
+export type Attribution = {
+  readonly byPlace: Table<SiteTotal>;
   readonly sampledAt: Nanoseconds;
   /** The first event at which the next sample may be taken. */
   readonly nextEvent: number;
@@ -27,7 +27,7 @@ export type Charges = {
   readonly causes: Causes;
 };
 
-export const noCharges: Charges = {
+export const noAttribution: Attribution = {
   byPlace: emptyTable(),
   sampledAt: 0,
   nextEvent: 0,
@@ -38,7 +38,12 @@ export const noCharges: Charges = {
 const CALLS_A_SAMPLE = 8;
 
 /** @param time how long requests have waited at the place; null for a failure */
-function charge(byPlace: Table<Charge>, place: RequestSite, now: Nanoseconds, time: Nanoseconds | null): Table<Charge> {
+function attribute(
+  byPlace: Table<SiteTotal>,
+  place: RequestSite,
+  now: Nanoseconds,
+  time: Nanoseconds | null,
+): Table<SiteTotal> {
   const { part, node, reason, caller, via, blocked } = place;
   const key = joinNames([node, caller ?? '', reason, via[0] ?? '', via.at(-1) ?? '']);
   const before = tableGet(byPlace, key) ?? { time: 0, failed: 0, failedAt: 0, blocked: null };
@@ -56,20 +61,20 @@ function charge(byPlace: Table<Charge>, place: RequestSite, now: Nanoseconds, ti
   });
 }
 
-export function chargesInPeriod({
+export function totalsInPeriod({
   first,
   last,
-}: Record<'first' | 'last', { readonly charges: Table<Charge> }>): readonly Charge[] {
-  const charges: Charge[] = [];
-  tableForEach(last.charges, (now, key) => {
-    const { time = 0, failed = 0 } = tableGet(first.charges, key) ?? {};
-    charges.push({ ...now, time: now.time - time, failed: now.failed - failed });
+}: Record<'first' | 'last', { readonly siteTotals: Table<SiteTotal> }>): readonly SiteTotal[] {
+  const totals: SiteTotal[] = [];
+  tableForEach(last.siteTotals, (now, key) => {
+    const { time = 0, failed = 0 } = tableGet(first.siteTotals, key) ?? {};
+    totals.push({ ...now, time: now.time - time, failed: now.failed - failed });
   });
-  return charges;
+  return totals;
 }
 
-/** Charges the time since the last sample to the current place of each call of a client or consumer, or async call. */
-export function sample(before: Charges, locator: Locator, event = 0): Charges {
+/** Attributes the time since the last sample to the current place of each call of a client or consumer, or async call. */
+export function sample(before: Attribution, locator: Locator, event = 0): Attribution {
   const { worldView, time } = locator;
   let { byPlace } = before;
   let held: RequestSite | null = null;
@@ -82,14 +87,19 @@ export function sample(before: Charges, locator: Locator, event = 0): Charges {
     const stride = Math.max(1, calls.length / CALLS_A_SAMPLE);
     for (let at = stride / 2; at < calls.length; at += stride) {
       const place = locator.ofCall(node, calls[Math.floor(at)]!);
-      byPlace = charge(byPlace, place, time, stride * (time - before.sampledAt));
+      byPlace = attribute(byPlace, place, time, stride * (time - before.sampledAt));
       if (place.reason !== 'usual' && stride > most) [held, most] = [place, stride];
     }
   }
   return { byPlace, sampledAt: time, nextEvent: event + locator.eventsToWait, held, causes: before.causes };
 }
 
-export function chargeEvent(before: Charges, event: TapeEvent, worldView: WorldView, times: SystemTimes): Charges {
+export function attributeEvent(
+  before: Attribution,
+  event: TapeEvent,
+  worldView: WorldView,
+  times: SystemTimes,
+): Attribution {
   const isDue = event.event >= before.nextEvent && event.time >= before.sampledAt + times.window / SAMPLES_A_WINDOW;
   const hasFailed = event.effects.some(isFailure);
   if (!isDue && !hasFailed) return before;
@@ -97,6 +107,6 @@ export function chargeEvent(before: Charges, event: TapeEvent, worldView: WorldV
   const sampled = isDue ? sample(before, locator, event.event) : before;
   if (!hasFailed) return sampled;
   const tracer = new FailureTracer(sampled, event, locator);
-  const byPlace = tracer.trace().reduce((table, place) => charge(table, place, event.time, null), sampled.byPlace);
+  const byPlace = tracer.trace().reduce((table, place) => attribute(table, place, event.time, null), sampled.byPlace);
   return { ...sampled, byPlace, causes: tracer.causes };
 }

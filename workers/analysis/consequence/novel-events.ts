@@ -6,12 +6,12 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 import { joinNames, lookUp } from '../../core/util/names.ts';
 
 /** Notes with a lower weight are routine. */
-const NEWS_WEIGHT = 50;
-/** A pause is a wait if it takes this share of the time from the fault to the last news. */
+const NOVEL_WEIGHT = 50;
+/** A pause is a wait if it takes this share of the time from the fault to the last novel event. */
 const WAIT_SHARE = 1 / 8;
 
 /** Novel events: a node's routes change, it learns of a link change, or it writes a new high-weight note. */
-export class News {
+export class NovelEvents {
   readonly #registry: Registry;
   readonly #written = new Set<string>();
   readonly #events: TapeEvent[] = [];
@@ -26,19 +26,19 @@ export class News {
 
   /** @returns the weight of the event's heaviest note */
   see(event: TapeEvent): number {
-    let [heaviest, isNews] = [0, event.input.kind === 'link'];
+    let [heaviest, isNovel] = [0, event.input.kind === 'link'];
     for (const effect of event.effects) {
-      if (effect.kind === 'routes' && effect.changed > 0) isNews = true;
+      if (effect.kind === 'routes' && effect.changed > 0) isNovel = true;
       if (effect.kind !== 'note') continue;
       const { notes } = this.#registry.find(({ protocol }) => protocol.name === event.process)!.view;
       const weight = lookUp(notes, effect.key)?.weight ?? 0;
       heaviest = Math.max(heaviest, weight);
-      if (weight < NEWS_WEIGHT) continue;
+      if (weight < NOVEL_WEIGHT) continue;
       const name = joinNames([event.node!, effect.key]);
-      isNews ||= !this.#written.has(name);
+      isNovel ||= !this.#written.has(name);
       this.#written.add(name);
     }
-    if (isNews) this.#events.push(event);
+    if (isNovel) this.#events.push(event);
     return heaviest;
   }
 
