@@ -30,7 +30,7 @@ function modulesOf(scenario: Scenario, family: string): Modules {
   const names = new Set([...scenario.processes.map(({ protocol }) => protocol), ...exchanged]);
   const own = definitions.filter((path) => names.has(path.split('/').at(-2)!));
   const appearances = own.flatMap((path) =>
-    ['view.ts', 'text.en.ts', '../text.en.ts', '../../text.en.ts'].map(
+    ['appearance.ts', 'text.en.ts', '../text.en.ts', '../../text.en.ts'].map(
       (file) => new URL(file, `file://${path}`).pathname,
     ),
   );

@@ -1,7 +1,7 @@
 import type { EventChunk } from '../../workers/service/contract.ts';
 import type { Scenario } from '../../workers/core/model/scenario.ts';
 import type { LinkSpec } from '../../workers/core/model/topology.ts';
-import type { Search } from '../../workers/core/model/presentation/view.ts';
+import type { Search } from '../../workers/core/model/presentation/process-view.ts';
 import { loadDeferredTexts } from '../base/i18n/text.ts';
 import { lazyImport, importWithRetry } from '../base/util/lazy-import.ts';
 import type { Frame } from '../run/state/types.ts';

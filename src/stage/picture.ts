@@ -4,7 +4,7 @@ import type { Frame, Session, SessionState } from '../run/state/types.ts';
 import type { PacketId } from '../../workers/core/model/packet.ts';
 import type { Scenario } from '../../workers/core/model/scenario.ts';
 import type { LinkId, NodeId } from '../../workers/core/model/topology.ts';
-import type { View } from '../../workers/core/model/presentation/view.ts';
+import type { ProcessView } from '../../workers/core/model/presentation/process-view.ts';
 import { currentLanguage, translate } from '../base/i18n/text.ts';
 import { appearanceOf } from '../base/protocols/appearance.ts';
 import { importWithRetry } from '../base/util/lazy-import.ts';
@@ -373,7 +373,7 @@ export class StagePicture {
     });
   }
 
-  private readonly viewOf = (node: NodeId, process: string): View | undefined =>
+  private readonly viewOf = (node: NodeId, process: string): ProcessView | undefined =>
     this.appearance.nodeAt(node)?.processes.find((each) => each.process === process)?.view;
 
   /** One packet at most is a real button: the one that is held, focused, pointed at or selected, in this order. */

@@ -47,8 +47,8 @@ function takeFrames(scenario: Scenario) {
       up: world.isUp(spec.id),
       processes: [...new Set(scenario.processes.map(({ protocol }) => protocol))].flatMap((process) => {
         const state = world.state(spec.id, process);
-        const { view } = registry.find(({ protocol }) => protocol.name === process)!;
-        return state === undefined ? [] : [{ process, state, view: view.project(state) }];
+        const { presenter } = registry.find(({ protocol }) => protocol.name === process)!;
+        return state === undefined ? [] : [{ process, state, view: presenter.project(state) }];
       }),
     }));
     return {

@@ -35,7 +35,7 @@ export function readFigures({ world, folds }: Kernel, time: Nanoseconds = world.
 }
 
 export const isRecorded = ({ scenario, registry }: Pick<Kernel['setup'], 'scenario' | 'registry'>): boolean =>
-  protocolsOf(scenario, registry).some(({ view }) => view.recorded);
+  protocolsOf(scenario, registry).some(({ presenter }) => presenter.recorded);
 
 /** Recorded packets can all arrive while the requests in them, which could not be read, fail. */
 export function hasUnreadRequests({ folds, setup }: Kernel): boolean {

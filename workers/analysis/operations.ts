@@ -31,7 +31,7 @@ export class OperationsReader {
 
   constructor(setup: Setup) {
     this.#hasClients = setup.scenario.processes.some(({ protocol }) =>
-      setup.registry.some((entry) => entry.protocol.name === protocol && 'client.invoke' in entry.view.notes),
+      setup.registry.some((entry) => entry.protocol.name === protocol && 'client.invoke' in entry.presenter.notes),
     );
     // No folds: the tape has already evaluated the checks.
     this.#kernel = kernelWithoutFolds(setup);

@@ -15,7 +15,7 @@ const isPublic = (path: string): boolean => path === `${PROTOCOLS}/${folderOf(pa
 /** A system's balancer is that of `balance`. The page loads its appearance and texts apart from its handlers. */
 const buildsOn = (path: string, target: string): boolean =>
   path.startsWith(`${PROTOCOLS}/systems/service/`) &&
-  /\/balancing\/(public|balancer|balance\/view|(balance\/)?text\.\w+)\.ts$/.test(target);
+  /\/balancing\/(public|balancer|balance\/appearance|(balance\/)?text\.\w+)\.ts$/.test(target);
 
 /** The imports of a file that reach into another family, except those of a scenario from a `public.ts`. */
 function forbiddenImports(file: SourceFile): string[] {

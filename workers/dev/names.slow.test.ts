@@ -190,7 +190,7 @@ function observed(scenario: Scenario, original: Scenario): Json[] {
       seen.push({ time, node, input: input.kind, said, view: isCompared(process) ? (view ?? null) : null });
     }
     const panels = world.processes.flatMap(({ entry, state }) =>
-      (state === undefined ? [] : entry.view.panels(state)).filter(() => isCompared(entry.protocol.name)),
+      (state === undefined ? [] : entry.presenter.panels(state)).filter(() => isCompared(entry.protocol.name)),
     );
     const { violations, losses, halt } = world;
     seen.push({

@@ -90,8 +90,8 @@ describe('folders', () => {
 
 describe('the page', () => {
   const page = filesUnder('src', /\.tsx?$/).filter(({ path: file }) => !isTest(file) && !/\btext\.\w+\.ts$/.test(file));
-  const outlines = registry.flatMap(({ view }) =>
-    Object.values(view.nodes ?? {}).map(({ outline }): string => outline),
+  const outlines = registry.flatMap(({ presenter }) =>
+    Object.values(presenter.nodes ?? {}).map(({ outline }): string => outline),
   );
   /** Names of families, protocols and what these declare. */
   const names = [...families.map(({ id }) => id), ...registry.flatMap(namesOf)].filter(
@@ -104,7 +104,7 @@ describe('the page', () => {
   const known = ({ path: file, text }: SourceFile): string[] =>
     [...new Set([...text.matchAll(asked)].map((match) => match[2]!))]
       .filter((word) => names.includes(word))
-      .map((word) => `${file} asks for '${word}': let view.ts of the protocol declare what the page must know`);
+      .map((word) => `${file} asks for '${word}': let appearance.ts of the protocol declare what the page must know`);
 
   test('asks for nothing by the name that a protocol gives it', () => {
     expect(page.length).toBeGreaterThan(200);
@@ -177,9 +177,12 @@ describe('the pure core', () => {
 });
 
 /** What a protocol declares by a name. */
-function namesOf({ protocol, view, invariants, metrics, bugs }: ProtocolEntry): readonly string[] {
+function namesOf({ protocol, presenter, invariants, metrics, bugs }: ProtocolEntry): readonly string[] {
   const named = [protocol, ...invariants, ...metrics, ...bugs].map(({ name }) => name);
-  return [...named, ...[view.nodes, view.roles, view.glyphs].flatMap((declared) => Object.keys(declared ?? {}))];
+  return [
+    ...named,
+    ...[presenter.nodes, presenter.roles, presenter.glyphs].flatMap((declared) => Object.keys(declared ?? {})),
+  ];
 }
 
 /** Patterns are put together here, so that this file does not contain what it looks for. */
@@ -254,7 +257,7 @@ describe('the repository', () => {
     const exported = /^export (?:declare |abstract |async )*(?:const|function\*?|class|type|interface) (\w+)/gm;
     // The page, the sandbox, `npm run bench` and the package's users find these files by their names.
     const isEntry =
-      /\/(view|stage-views|sliders|node-names|controls|pseudocode|scenarios|(eager-)?text\.\w+|(guest|bench)\/main)\.ts$|\.page\.tsx?$|^workers\/library\//;
+      /\/(appearance|stage-views|sliders|node-names|controls|pseudocode|scenarios|(eager-)?text\.\w+|(guest|bench)\/main)\.ts$|\.page\.tsx?$|^workers\/library\//;
     const dead = program
       .filter((file) => !isTest(file.path) && !isEntry.test(file.path))
       .flatMap((file) =>

@@ -21,7 +21,7 @@ export async function hunt<State>(
   { seeds = 100, faults: named, shrink = false, effort = EFFORT_USUAL, ...options }: HuntOptions,
 ): Promise<HuntResult> {
   const { scenario, registry, warnings } = await prepareScenario(protocol, options);
-  const faults = named?.map(faultOf) ?? usualFaults(protocolsOf(scenario, registry).map(({ view }) => view));
+  const faults = named?.map(faultOf) ?? usualFaults(protocolsOf(scenario, registry).map(({ presenter }) => presenter));
   const hunting = { scenario, registry, faults, effort };
   const found = tally(
     seedsOf(seeds).map((seed) => huntSeed(hunting, seed).outcome),

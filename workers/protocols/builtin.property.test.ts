@@ -77,7 +77,7 @@ describe.each(testedScenarios.map((scenario) => [scenario.id, scenario] as const
     const unknown = runs.disturbed.flatMap(({ process, view }) =>
       view &&
       view.glyph !== 'plain' &&
-      !registry.find(({ protocol }) => protocol.name === process)?.view.nodes?.[view.glyph]
+      !registry.find(({ protocol }) => protocol.name === process)?.presenter.nodes?.[view.glyph]
         ? [`${process} ${view.glyph}`]
         : [],
     );

@@ -94,10 +94,10 @@ test.each(testedScenarios.map((scenario) => [scenario.id, scenario] as const))(
         for (let event = 0; event < EVENTS && kernel.step(ready.horizon); event++);
         expect(kernel.halt).toBeNull();
         // Whatever state that has led to can be shown.
-        for (const { protocol, view } of entriesOf(scenario)) {
+        for (const { protocol, presenter } of entriesOf(scenario)) {
           for (const node of nodesOf(scenario)) {
             const state = kernel.worldView.state(node, protocol.name);
-            if (state !== undefined) view.panels(state);
+            if (state !== undefined) presenter.panels(state);
           }
         }
       }),

@@ -29,7 +29,7 @@ const inDefinitions = new Set(registry.flatMap(({ texts }) => Object.keys(texts?
 const has = (key: string): boolean => key in english || `${key}_other` in english || inDefinitions.has(key);
 
 describe('the notes of all protocols', () => {
-  const notes = registry.flatMap(({ view }) => Object.entries(view.notes));
+  const notes = registry.flatMap(({ presenter }) => Object.entries(presenter.notes));
 
   test('have a sentence in both languages, and the same lines in both', () => {
     const wanting = notes.filter(
@@ -133,12 +133,15 @@ describe('there are words for', () => {
   });
 
   test('every invariant, metric, rule and role', () => {
-    const keys = registry.flatMap(({ invariants, metrics, bugs, view }) => [
+    const keys = registry.flatMap(({ invariants, metrics, bugs, presenter }) => [
       ...bugs.map(({ name }) => `rule.${name}`),
       ...invariants.flatMap(({ name }) => [`invariant.${name}`, `invariant.${name}.broken`]),
       ...metrics.map(({ name }) => `metric.${name}`),
-      ...Object.keys(view.roles ?? {}).map((role) => `role.${role}`),
-      ...(view.asks ?? []).flatMap(({ id, fields }) => [`ask.${id}`, ...fields.map(({ name }) => `ask.field.${name}`)]),
+      ...Object.keys(presenter.roles ?? {}).map((role) => `role.${role}`),
+      ...(presenter.asks ?? []).flatMap(({ id, fields }) => [
+        `ask.${id}`,
+        ...fields.map(({ name }) => `ask.field.${name}`),
+      ]),
     ]);
     expect(keys.filter((key) => !has(key))).toEqual([]);
   });

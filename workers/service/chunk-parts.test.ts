@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { LinkFrame, EventChunk } from './contract.ts';
-import type { View } from '../core/model/presentation/view.ts';
+import type { ProcessView } from '../core/model/presentation/process-view.ts';
 import { splitChunk, withoutLists } from './chunk-parts.ts';
 
 const direction = { latency: 1, jitter: 0, bandwidth: 0, queue: 0, loss: 0, duplication: 0, cost: 1 };
@@ -13,7 +13,7 @@ function linkFrame(index: number): LinkFrame {
 }
 
 function chunkOf(links: number, knows: number): EventChunk {
-  const view = (badge: string): View => ({
+  const view = (badge: string): ProcessView => ({
     glyph: 'router',
     badge,
     numbers: {},

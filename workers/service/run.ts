@@ -78,11 +78,11 @@ export class Run {
     const activity = folds.some((fold) => fold.part === 'activity');
     const streams = entries.filter((entry) => entry.charts?.some((fold) => fold.streams)).flatMap(configsOf).length;
     const chartTabs = folds.flatMap(({ tab }) => tab ?? []).toSorted((a, b) => a.place - b.place);
-    const isCapture = entries.some(({ view }) => view.recorded);
+    const isCapture = entries.some(({ presenter }) => presenter.recorded);
     const fixed = isCapture || isOfRealProcesses(scenario, registry);
     const behaviours = behavioursOf(scenario, registry);
     const warnings = warningsOf(scenario, registry);
-    const { texts, code, view: algorithm } = entries.find((entry) => entry.texts) ?? {};
+    const { texts, code, presenter: algorithm } = entries.find((entry) => entry.texts) ?? {};
     return {
       scenario,
       parts: partsByNode(scenario),
@@ -96,7 +96,7 @@ export class Run {
       subject: headlineSubject(scenario, protocolsOf(scenario, registry)),
       charts,
       chartTabs,
-      hasPolicy: entries.some(({ view }) => view.hasPolicy),
+      hasPolicy: entries.some(({ presenter }) => presenter.hasPolicy),
       logs,
       activity,
       steps: entries.some(({ steps }) => steps?.(scenario, String)),
@@ -104,7 +104,7 @@ export class Run {
       route: streams === 1,
       belowSubject: layersBelowSubject(
         scenario,
-        (name) => entries.find(({ protocol }) => protocol.name === name)?.view,
+        (name) => entries.find(({ protocol }) => protocol.name === name)?.presenter,
       ),
       behaviours,
     };

@@ -84,7 +84,7 @@ describe('every text', () => {
 });
 
 describe('every note of a protocol', () => {
-  const notes = registry.flatMap(({ view }) => Object.entries(view.notes));
+  const notes = registry.flatMap(({ presenter }) => Object.entries(presenter.notes));
 
   test('has a sentence', () => {
     expect(notes.length).toBeGreaterThan(10);

@@ -10,12 +10,12 @@ import type {
   MessageMarks,
   NodeKind,
 } from '../../../workers/core/model/presentation/appearance.ts';
-import type { View } from '../../../workers/core/model/presentation/view.ts';
+import type { ProcessView } from '../../../workers/core/model/presentation/process-view.ts';
 import { importWithRetry } from '../util/lazy-import.ts';
 import { weakCache } from '../util/weak-cache.ts';
 
-type ViewModule = { readonly [name: string]: Partial<AnyProtocolAppearance> };
-const modules = import.meta.glob<ViewModule>('/workers/protocols/**/view.ts');
+type AppearanceModule = { readonly [name: string]: Partial<AnyProtocolAppearance> };
+const modules = import.meta.glob<AppearanceModule>('/workers/protocols/**/appearance.ts');
 
 /** The protocol of an appearance module, which is the name of its folder. */
 const protocolOf = (path: string): string => path.split('/').at(-2) ?? '';
@@ -35,24 +35,24 @@ export function isAlgorithm(protocol: string): boolean {
 }
 
 /** The appearances that are loaded, by protocol. */
-const views = new Map<string, Partial<AnyProtocolAppearance>>();
+const appearances = new Map<string, Partial<AnyProtocolAppearance>>();
 
 /** Loads the appearances of these protocols, before their runs are drawn; without a list, those of all protocols. */
 export async function loadAppearances(protocols?: readonly string[]): Promise<void> {
   const needed = protocols?.map(folderOfProtocol);
   const wanted = Object.entries(modules).filter(
-    ([path]) => !views.has(protocolOf(path)) && (!needed || needed.includes(protocolOf(path))),
+    ([path]) => !appearances.has(protocolOf(path)) && (!needed || needed.includes(protocolOf(path))),
   );
   await Promise.all(
     wanted.map(async ([path, load]) => {
-      const view = Object.values(await importWithRetry(load)).find(
+      const appearance = Object.values(await importWithRetry(load)).find(
         (candidate) => typeof candidate === 'object' && 'notes' in candidate,
       );
-      if (view) views.set(protocolOf(path), view);
+      if (appearance) appearances.set(protocolOf(path), appearance);
     }),
   );
   for (const name of protocols?.filter(isAlgorithm) ?? []) {
-    if (!views.has(name)) views.set(name, views.get(ALGORITHM_FOLDER) ?? {});
+    if (!appearances.has(name)) appearances.set(name, appearances.get(ALGORITHM_FOLDER) ?? {});
   }
 }
 
@@ -64,7 +64,10 @@ export function adoptAlgorithm(scenario: Scenario, roles: AnyProtocolAppearance[
   const code = algorithmCode(scenario);
   for (const { protocol } of scenario.processes) {
     if (!roles || !isAlgorithm(protocol)) continue;
-    views.set(protocol, { ...views.get(protocol), roles: { ...views.get(protocol)?.roles, ...roles } });
+    appearances.set(protocol, {
+      ...appearances.get(protocol),
+      roles: { ...appearances.get(protocol)?.roles, ...roles },
+    });
     if (namesUsed.get(protocol)?.code !== code) namesUsed.set(protocol, { code, names: [] });
   }
 }
@@ -72,7 +75,7 @@ export function adoptAlgorithm(scenario: Scenario, roles: AnyProtocolAppearance[
 /** Gives an algorithm's messages their glyphs in the order of the tape, whichever moment is drawn first. */
 export function assignGlyphs(events: readonly TapeEvent[]): void {
   for (const { process, effects } of events) {
-    if (process === null || !views.get(process)?.glyphsInTurn) continue;
+    if (process === null || !appearances.get(process)?.glyphsInTurn) continue;
     for (const effect of effects) if (effect.kind === 'send') glyphOf(effect.message, process);
   }
 }
@@ -86,19 +89,19 @@ function takeGlyph(process: string, name: string, glyphs: readonly MessageGlyph[
 
 /** A protocol's appearance; undefined until it is loaded. */
 export function appearanceOf(process: string): Partial<AnyProtocolAppearance> | undefined {
-  return views.get(process);
+  return appearances.get(process);
 }
 
 /** A process's name and view, as a frame holds them. */
-export type ProcessView = { readonly process: string; readonly view: View };
+export type LayerView = { readonly process: string; readonly view: ProcessView };
 
 /** The kind that a process gives its node; undefined where the process declares none. */
-export function kindOf({ process, view }: ProcessView): NodeKind | undefined {
-  return views.get(process)?.nodes?.[view.glyph];
+export function kindOf({ process, view }: LayerView): NodeKind | undefined {
+  return appearances.get(process)?.nodes?.[view.glyph];
 }
 
 /** A node's kind: the one that its highest process declares. */
-export function kindOfNode(processes: readonly ProcessView[]): NodeKind {
+export function kindOfNode(processes: readonly LayerView[]): NodeKind {
   for (let at = processes.length - 1; at >= 0; at -= 1) {
     const kind = kindOf(processes[at]!);
     if (kind) return kind;
@@ -114,7 +117,7 @@ export function kindsIn({
   return new Map(
     processes.flatMap(({ protocol, nodes, config }) =>
       (nodes === 'all' ? topology.nodes.map(({ id }) => id) : nodes).flatMap((node) => {
-        const kind = findKind(node, config, Object.values(views.get(protocol)?.nodes ?? {}));
+        const kind = findKind(node, config, Object.values(appearances.get(protocol)?.nodes ?? {}));
         return kind ? [[node, kind] as const] : [];
       }),
     ),
@@ -122,37 +125,37 @@ export function kindsIn({
 }
 
 /** A process's current term, if its protocol has terms. */
-export function termOf({ process, view }: ProcessView): number | undefined {
-  return views.get(process)?.termOf?.(view);
+export function termOf({ process, view }: LayerView): number | undefined {
+  return appearances.get(process)?.termOf?.(view);
 }
 
 /** The text key of the protocol's word for a term. */
-export function termNameOf({ process }: ProcessView): string {
-  return views.get(process)?.termName ?? 'stage.node.term';
+export function termNameOf({ process }: LayerView): string {
+  return appearances.get(process)?.termName ?? 'stage.node.term';
 }
 
 /** Whether a process leads the others. */
-export function leads({ process, view: { role } }: ProcessView): boolean {
-  return role !== undefined && views.get(process)?.roles?.[role]?.leads === true;
+export function leads({ process, view: { role } }: LayerView): boolean {
+  return role !== undefined && appearances.get(process)?.roles?.[role]?.leads === true;
 }
 
 /** The protocol's declaration for the note with this key. */
 export function noteKindOf(key: string): NoteKind | undefined {
-  for (const { notes } of views.values()) if (notes && Object.hasOwn(notes, key)) return notes[key];
+  for (const { notes } of appearances.values()) if (notes && Object.hasOwn(notes, key)) return notes[key];
   return undefined;
 }
 
 /** The message to draw: the carried message where its protocol asks for that, otherwise the message itself. */
 export function visibleMessageOf(message: Json, process: string): { readonly message: Json; readonly process: string } {
-  const held = typeof message === 'object' && message !== null ? views.get(process)?.holds?.(message) : undefined;
-  return held && views.get(held.process)?.seenThrough ? held : { message, process };
+  const held = typeof message === 'object' && message !== null ? appearances.get(process)?.holds?.(message) : undefined;
+  return held && appearances.get(held.process)?.seenThrough ? held : { message, process };
 }
 
 /** The name of a message as its protocol calls it: RequestVote, LSA. It stays Latin in every language. */
 export function messageName(whole: Json, carrier: string): string {
   const { message, process } = visibleMessageOf(whole, carrier);
   if (typeof message === 'string') return message;
-  const named = views.get(process)?.called?.(message);
+  const named = appearances.get(process)?.called?.(message);
   if (named !== undefined) return named;
   if (message !== null && typeof message === 'object' && 'kind' in message && typeof message.kind === 'string') {
     return message.kind;
@@ -169,14 +172,14 @@ const marksBy = weakCache<MessageMarks>();
 /** The marks drawn on a message's glyph. Cached per message, since messages are immutable. */
 export function marksOf(whole: Json, carrier: string): MessageMarks {
   const { message, process } = visibleMessageOf(whole, carrier);
-  const marks = views.get(process)?.marks;
+  const marks = appearances.get(process)?.marks;
   if (!marks || typeof message !== 'object' || message === null) return noMarks;
   return marksBy(message, () => marks(message));
 }
 
 export function glyphOf(whole: Json, carrier: string): MessageGlyph {
   const { message, process } = visibleMessageOf(whole, carrier);
-  const appearance = views.get(process);
+  const appearance = appearances.get(process);
   if (appearance?.glyphsInTurn) return takeGlyph(process, messageName(message, process), appearance.glyphsInTurn);
   return appearance?.glyph?.(message) ?? appearance?.glyphs?.[messageName(message, process)] ?? plainGlyph;
 }

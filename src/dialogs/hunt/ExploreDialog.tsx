@@ -37,9 +37,9 @@ export function ExploreDialog({ session, close }: RunDialogProps): ReactNode {
   const protocols = [...new Set(scenario.processes.map(({ protocol }) => protocol))];
   const begin = (subject: OpenRequest): void => {
     const request = { ...subject, allowance: asked.allowance };
-    start(unexplored, (pool, tell) =>
+    start(unexplored, (pool, report) =>
       pool.run(async (simulator) => {
-        await explore({ simulator, request, most: most ?? 1, now: () => performance.now(), tell });
+        await explore({ simulator, request, most: most ?? 1, now: () => performance.now(), report });
         // The worker holds every state, so it is not kept.
         pool.close();
       }),

@@ -32,7 +32,9 @@ export function HuntDialog({ session, close }: RunDialogProps): ReactNode {
     const request: HuntRequest = { ...subject, faults: asked.faults };
     const [first, count] = [readCount(asked.first) ?? 1, readCount(asked.count) ?? 1];
     setTotal(count);
-    start(initialHuntState, (pool, tell) => hunt({ pool, request, first, count, now: () => performance.now(), tell }));
+    start(initialHuntState, (pool, report) =>
+      hunt({ pool, request, first, count, now: () => performance.now(), report }),
+    );
   };
   return (
     <Dialog title={text('hunt.title')} close={close}>

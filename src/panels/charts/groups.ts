@@ -2,7 +2,7 @@
 import type { Measures } from '../../../workers/service/contract.ts';
 import type { Chart, ChartLine } from '../../../workers/core/model/presentation/chart.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
-import type { TextRef } from '../../../workers/core/model/presentation/view.ts';
+import type { TextRef } from '../../../workers/core/model/presentation/process-view.ts';
 import type { DisplayNames } from '../../base/i18n/names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Translate } from '../../base/i18n/text.ts';

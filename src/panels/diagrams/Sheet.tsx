@@ -1,6 +1,6 @@
 /** What all diagrams share: their size, their words and their shapes. Lengths are in the units of the sheet, which is scaled as a whole. */
 import { use, type ReactNode, type SVGProps } from 'react';
-import type { TextRef } from '../../../workers/core/model/presentation/view.ts';
+import type { TextRef } from '../../../workers/core/model/presentation/process-view.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { useText } from '../../base/i18n/text.ts';

@@ -1,7 +1,7 @@
 import { memo, useContext, type ReactNode } from 'react';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Cell, NodeList, Panel } from '../../../workers/core/model/presentation/panel.ts';
-import type { TextRef } from '../../../workers/core/model/presentation/view.ts';
+import type { TextRef } from '../../../workers/core/model/presentation/process-view.ts';
 import { NamesContext, type DisplayNames } from '../../base/i18n/names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { hasText, useText, translateOr } from '../../base/i18n/text.ts';
@@ -23,7 +23,7 @@ type Props<Kind extends Panel['kind'] = Panel['kind']> = {
   readonly panel: Extract<Panel, { kind: Kind }>;
 };
 
-/** One panel of a process, in the closed vocabulary of `workers/core/model/presentation/view.ts`. */
+/** One panel of a process, in the closed vocabulary of `workers/core/model/presentation/process-view.ts`. */
 export function PanelView({ session, panel }: Props): ReactNode {
   return (
     <Section title={<Title of={panel.title} />} {...(panel.aside ? { aside: <Title of={panel.aside} /> } : {})}>

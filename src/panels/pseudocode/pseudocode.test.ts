@@ -18,12 +18,12 @@ const declared = new Map(Object.entries(files).map(([path, pseudocode]) => [path
 await loadAppearances([...declared.keys()]);
 
 test('a protocol announces pseudocode exactly if it has some', () => {
-  const announced = registry.filter(({ view }) => view.pseudocode).map(({ protocol }) => protocol.name);
+  const announced = registry.filter(({ presenter }) => presenter.pseudocode).map(({ protocol }) => protocol.name);
   expect(announced.toSorted()).toEqual([...declared.keys()].toSorted());
 });
 
 describe.each([...declared])('the pseudocode of %s', (name, { listings }) => {
-  const kinds = registry.find(({ protocol }) => protocol.name === name)!.view.notes;
+  const kinds = registry.find(({ protocol }) => protocol.name === name)!.presenter.notes;
   const lines = listings.flatMap((listing) => listing.lines);
 
   test('holds no note to two lines that are shown together', () => {

@@ -11,7 +11,7 @@ import {
   isAlgorithm,
   termNameOf,
   termOf,
-  type ProcessView,
+  type LayerView,
 } from '../../base/protocols/appearance.ts';
 import { indexOf } from '../../run/frames/frame.ts';
 import { isPacketShown } from '../../run/frames/hidden.ts';
@@ -34,7 +34,7 @@ export type Item = {
 export type SequenceRow = { readonly items: readonly Item[]; readonly isAfterGap: boolean };
 
 /** A node's role with its term, or else the variables that an algorithm shows. */
-function describeState(state: ProcessView): string {
+function describeState(state: LayerView): string {
   const { role, table = [] } = state.view;
   const term = termOf(state);
   const values = isAlgorithm(state.process) && !role ? table : [];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Stream } from '../../../workers/core/model/presentation/view.ts';
+import type { Stream } from '../../../workers/core/model/presentation/process-view.ts';
 import { cellBytes, reachOf, receivedCells, sentCells } from './strips.ts';
 
 // 20 segments of 100 bytes. Five are acknowledged, the sixth is lost, two more have arrived, one is on its way; ten may

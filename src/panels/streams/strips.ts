@@ -1,5 +1,5 @@
 /** Lays out both ends of a connection on one axis of bytes: the visible cells and the status of each. */
-import type { Stream } from '../../../workers/core/model/presentation/view.ts';
+import type { Stream } from '../../../workers/core/model/presentation/process-view.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Frame } from '../../run/state/types.ts';
 

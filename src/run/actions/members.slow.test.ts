@@ -28,8 +28,8 @@ function run(scenario: Scenario, until = 2 * scenario.horizon) {
     deeds.set(node, own);
     if (input.kind === 'receive') own.add(`${process} receives`);
     if (input.kind !== 'start') continue;
-    const { view } = registry.find(({ protocol }) => protocol.name === process)!;
-    own.add(`${process} starts as ${view.project(kernel.worldView.state(node!, process!)!).glyph}`);
+    const { presenter } = registry.find(({ protocol }) => protocol.name === process)!;
+    own.add(`${process} starts as ${presenter.project(kernel.worldView.state(node!, process!)!).glyph}`);
   }
   const { world, worldView, folds, halt } = kernel;
   folds.chartReading(world, worldView);

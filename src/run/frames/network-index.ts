@@ -7,7 +7,7 @@ import { clockOf, isTrue, type Clock } from '../../../workers/core/model/clock.t
 import type { Effect, TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
-import type { View } from '../../../workers/core/model/presentation/view.ts';
+import type { ProcessView } from '../../../workers/core/model/presentation/process-view.ts';
 import type { Frame, LinkAt, NodeAt } from '../state/types.ts';
 import { lastAtMost, lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 
@@ -52,7 +52,7 @@ function valueAt<Value>(track: Track<Value>, event: number): Value | undefined {
   return track.values[lastAtMost(track.events, event)];
 }
 
-function withView(node: NodeAt, process: string, view: View): NodeAt {
+function withView(node: NodeAt, process: string, view: ProcessView): NodeAt {
   const known = node.processes.some((entry) => entry.process === process);
   const processes = known
     ? node.processes.map((entry) => (entry.process === process ? { process, view } : entry))

@@ -4,7 +4,7 @@ import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Setting } from '../../../workers/core/model/setting.ts';
 import { balanceSettings } from '../../../workers/protocols/balancing/balance/settings.ts';
-import { balanceAppearance } from '../../../workers/protocols/balancing/balance/view.ts';
+import { balanceAppearance } from '../../../workers/protocols/balancing/balance/appearance.ts';
 import { builtinScenarios } from '../../../workers/protocols/registry.ts';
 import { plainNames } from '../../base/i18n/names.ts';
 import { translate } from '../../base/i18n/text.ts';

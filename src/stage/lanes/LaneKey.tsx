@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Queue } from '../../../workers/core/model/presentation/view.ts';
+import type { Queue } from '../../../workers/core/model/presentation/process-view.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
 import { kindOfNode } from '../../base/protocols/appearance.ts';
 import type { Frame, NodeAt, Session } from '../../run/state/types.ts';

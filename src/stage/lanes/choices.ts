@@ -1,6 +1,6 @@
 import type { NodeAt } from '../../run/state/types.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { LaneChoice } from '../../../workers/core/model/presentation/view.ts';
+import type { LaneChoice } from '../../../workers/core/model/presentation/process-view.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { LaneRole } from '../scene/lane-view.ts';
 

@@ -1,5 +1,5 @@
 /** Queues as rows inside a node's frame. */
-import type { Queue } from '../../../workers/core/model/presentation/view.ts';
+import type { Queue } from '../../../workers/core/model/presentation/process-view.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { textWidth } from '../layout/geometry.ts';
 import type { NodeMark } from '../scene/scene.ts';

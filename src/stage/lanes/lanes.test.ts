@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
-import type { LaneChoice, View } from '../../../workers/core/model/presentation/view.ts';
+import type { LaneChoice, ProcessView } from '../../../workers/core/model/presentation/process-view.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
 import { pointAt } from '../layout/geometry.ts';
-import { balanceAppearance } from '../../../workers/protocols/balancing/balance/view.ts';
+import { balanceAppearance } from '../../../workers/protocols/balancing/balance/appearance.ts';
 import { Scene } from '../scene/scene.ts';
 import { link, mesh, node } from '../testing/network.ts';
 import { choicesOf, laneRole, outText } from './choices.ts';
@@ -268,7 +268,7 @@ describe('slots', () => {
 
 describe('the last choice', () => {
   const balancer = (id: string, choice: LaneChoice, up = true): NodeAt => {
-    const view: View = { glyph: 'balancer', numbers: {}, choice };
+    const view: ProcessView = { glyph: 'balancer', numbers: {}, choice };
     return { spec: node(id), up, processes: [{ process: 'balance', view }] };
   };
   const choices = choicesOf([

@@ -2,7 +2,7 @@ import { select } from 'd3-selection';
 import { ownTime } from '../../../workers/core/model/clock.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { RequestQueue } from '../../../workers/core/model/presentation/view.ts';
+import type { RequestQueue } from '../../../workers/core/model/presentation/process-view.ts';
 import { isObject } from '../../../workers/core/util/json.ts';
 import { getOrInsert } from '../../../workers/core/util/map.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';

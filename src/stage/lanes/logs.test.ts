@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Queue } from '../../../workers/core/model/presentation/view.ts';
+import type { Queue } from '../../../workers/core/model/presentation/process-view.ts';
 import type { NodeAt } from '../../run/state/types.ts';
 import { fitCells, logHuesIn, placeChips, withGaps, withStaleMark } from './logs.ts';
 

@@ -1,5 +1,5 @@
 /** Draws replicated logs in a frame: the records of each log that the node leads, and a chip for each followed log. */
-import type { Queue, QueueCell } from '../../../workers/core/model/presentation/view.ts';
+import type { Queue, QueueCell } from '../../../workers/core/model/presentation/process-view.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { huesOf } from '../../base/ui/hues.ts';

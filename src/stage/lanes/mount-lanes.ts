@@ -4,7 +4,7 @@ import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
 import { formatNumber } from '../../base/i18n/format.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { Frame, LinkAt, NodeAt } from '../../run/state/types.ts';
-import type { RequestQueue } from '../../../workers/core/model/presentation/view.ts';
+import type { RequestQueue } from '../../../workers/core/model/presentation/process-view.ts';
 import type { Box, Curve, Size } from '../layout/geometry.ts';
 import type { Kinds } from '../scene/kinds.ts';
 import type { LinkMark, NodeMark, Scene } from '../scene/scene.ts';

@@ -1,5 +1,5 @@
 /** The cells of a queue, and the sizes that all drawings of queues share. */
-import type { Queue, QueueCell } from '../../../workers/core/model/presentation/view.ts';
+import type { Queue, QueueCell } from '../../../workers/core/model/presentation/process-view.ts';
 import { textWidth } from '../layout/geometry.ts';
 import { addText, addPath, type Group } from '../svg.ts';
 

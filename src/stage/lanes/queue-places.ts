@@ -1,5 +1,5 @@
 /** Draws queues as a few slots beside a node that is too small for a frame. */
-import type { Queue, QueueCell } from '../../../workers/core/model/presentation/view.ts';
+import type { Queue, QueueCell } from '../../../workers/core/model/presentation/process-view.ts';
 import type { DisplayNames } from '../../base/i18n/names.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { NodeMark } from '../scene/scene.ts';

@@ -1,6 +1,6 @@
 import { select } from 'd3-selection';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { Queue } from '../../../workers/core/model/presentation/view.ts';
+import type { Queue } from '../../../workers/core/model/presentation/process-view.ts';
 import { currentLanguage } from '../../base/i18n/text.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
 import type { LayerLabels } from '../labels/place.ts';

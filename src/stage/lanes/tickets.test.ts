@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
-import type { Ticket, View } from '../../../workers/core/model/presentation/view.ts';
+import type { Ticket, ProcessView } from '../../../workers/core/model/presentation/process-view.ts';
 import type { NodeAt } from '../../run/state/types.ts';
 import { anyOverlap } from '../layout/geometry.ts';
 import { Scene } from '../scene/scene.ts';
@@ -8,7 +8,7 @@ import { planRows, rowsOf } from './rows.ts';
 import { ticketLineIn } from './tickets.ts';
 
 const ticket = (owner: string, number: number): Ticket => ({ owner, number, name: `${owner}-${number}` });
-const at = (id: string, view: Partial<View>, up = true): NodeAt => ({
+const at = (id: string, view: Partial<ProcessView>, up = true): NodeAt => ({
   spec: { id, label: id },
   up,
   processes: [{ process: 'lock', view: { glyph: '', numbers: {}, ...view } }],

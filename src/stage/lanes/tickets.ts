@@ -1,6 +1,6 @@
 /** A queue of tickets: its order, the owners of deleted tickets, and the watches. */
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { Ticket, Tickets, View } from '../../../workers/core/model/presentation/view.ts';
+import type { Ticket, Tickets, ProcessView } from '../../../workers/core/model/presentation/process-view.ts';
 import type { Frame } from '../../run/state/types.ts';
 
 export type Card = Ticket & {
@@ -23,7 +23,7 @@ export type TicketLine = {
 /** The queue according to its newest replica; null if no running node has one. */
 export function ticketLineIn(nodes: Frame['nodes']): TicketLine | null {
   const views = nodes.flatMap(({ spec, up, processes }) =>
-    up ? processes.map(({ view }): [NodeId, View] => [spec.id, view]) : [],
+    up ? processes.map(({ view }): [NodeId, ProcessView] => [spec.id, view]) : [],
   );
   const [newest] = views.flatMap(([, { tickets }]) => tickets ?? []).toSorted((a, b) => b.version - a.version);
   if (!newest) return null;

@@ -1,5 +1,5 @@
 import { select } from 'd3-selection';
-import type { Strip, TableColumn } from '../../../workers/core/model/presentation/view.ts';
+import type { Strip, TableColumn } from '../../../workers/core/model/presentation/process-view.ts';
 import type { LabelOffset } from '../layout/geometry.ts';
 import { measureBlock, measureColumn, ROW, type Block, type BlockPainter } from '../scene/block.ts';
 import { blockWords, shortenBlock } from '../scene/block-words.ts';

@@ -1,6 +1,6 @@
 import type { Json } from '../../../workers/core/util/json.ts';
 import type { MessageGlyph } from '../../../workers/core/model/presentation/appearance.ts';
-import type { Version } from '../../../workers/core/model/presentation/view.ts';
+import type { Version } from '../../../workers/core/model/presentation/process-view.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { weakCache } from '../../base/util/weak-cache.ts';
 

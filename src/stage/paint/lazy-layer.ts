@@ -1,4 +1,4 @@
-import type { View } from '../../../workers/core/model/presentation/view.ts';
+import type { ProcessView } from '../../../workers/core/model/presentation/process-view.ts';
 import type { NodeSpec } from '../../../workers/core/model/topology.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
@@ -8,7 +8,7 @@ import type { Scene } from '../scene/scene.ts';
 
 export type DrawnLayer = { draw(scene: Scene, frame: Frame, size: Size): LayerLabels | void };
 
-export type Holds = (view: View, node: NodeSpec) => boolean;
+export type Holds = (view: ProcessView, node: NodeSpec) => boolean;
 
 /** An overlay that only some protocols use, loaded when a node first has content for it. */
 export class LazyLayer {

@@ -5,7 +5,7 @@ import { glyphOf, marksOf } from '../../base/protocols/appearance.ts';
 import { isHeld, isWaiting, type PacketId } from '../../../workers/core/model/packet.ts';
 import { positionBeforeCut } from './position-before-cut.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
-import type { View } from '../../../workers/core/model/presentation/view.ts';
+import type { ProcessView } from '../../../workers/core/model/presentation/process-view.ts';
 import { drawBar, drawBatch, keyOf, type PacketBatch } from './batches.ts';
 import { burstSpreader, freerSide, type Shift } from './bursts.ts';
 import type { Colours } from './colours.ts';
@@ -46,7 +46,7 @@ export type PacketOptions = {
   /** Reduced motion: packets do not move, and a thin line shows where each comes from. */
   readonly still: boolean;
   /** Finds the view of a node's process, which shows whether a message is redundant there. */
-  readonly viewOf: (node: NodeId, process: string) => View | undefined;
+  readonly viewOf: (node: NodeId, process: string) => ProcessView | undefined;
   /** The packet held by the pointer, drawn there instead of on its link. */
   readonly held: { readonly packet: PacketId; readonly at: Point } | null;
   /** Links that are being dragged. */

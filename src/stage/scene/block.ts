@@ -1,5 +1,5 @@
 /** The lines beside a disc: its role, its log or its table, and a few words. Sizes only; `paint/block.ts` draws them. */
-import type { Strip, TableColumn } from '../../../workers/core/model/presentation/view.ts';
+import type { Strip, TableColumn } from '../../../workers/core/model/presentation/process-view.ts';
 import { measureText } from '../labels/forms.ts';
 import type { LabelOffset } from '../layout/geometry.ts';
 import type { blockWords, shortenBlock } from './block-words.ts';

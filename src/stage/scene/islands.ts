@@ -1,6 +1,6 @@
 import type { LinkAt, NodeAt } from '../../run/state/types.ts';
 import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
-import type { View } from '../../../workers/core/model/presentation/view.ts';
+import type { ProcessView } from '../../../workers/core/model/presentation/process-view.ts';
 import { kindOfNode, leads, termOf } from '../../base/protocols/appearance.ts';
 import { linkJoinsEnds, connectedComponents } from '../../run/frames/connection.ts';
 
@@ -90,7 +90,7 @@ export function votersOf(nodes: readonly NodeAt[]): Voters {
   return voters;
 }
 
-function votersIn({ voters = [], votersOld }: View): Voters {
+function votersIn({ voters = [], votersOld }: ProcessView): Voters {
   return votersOld ? [voters, votersOld] : [voters];
 }
 

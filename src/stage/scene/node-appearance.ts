@@ -1,7 +1,7 @@
 import type { NodeAt } from '../../run/state/types.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { NodeKind, RoleAppearance } from '../../../workers/core/model/presentation/appearance.ts';
-import type { Ring } from '../../../workers/core/model/presentation/view.ts';
+import type { Ring } from '../../../workers/core/model/presentation/process-view.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import { classes } from './classes.ts';
 import { termNameOf, termOf } from '../../base/protocols/appearance.ts';

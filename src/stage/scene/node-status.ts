@@ -1,6 +1,6 @@
 import type { ClockError } from '../../../workers/core/model/clock.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { Search, TableColumn, View } from '../../../workers/core/model/presentation/view.ts';
+import type { Search, TableColumn, ProcessView } from '../../../workers/core/model/presentation/process-view.ts';
 import { formatDuration, formatPercent } from '../../base/i18n/format.ts';
 import { plainNames, type DisplayNames } from '../../base/i18n/names.ts';
 import { translate, translateOr } from '../../base/i18n/text.ts';
@@ -26,7 +26,7 @@ export function clockText({ drift, offset }: ClockError = { drift: 0, offset: 0 
   return translate('stage.node.offset', { offset: (offset > 0 ? '+' : '−') + formatDuration(Math.abs(offset)) });
 }
 
-export function badgeText(badge: View['badge'], names: DisplayNames = plainNames): string | undefined {
+export function badgeText(badge: ProcessView['badge'], names: DisplayNames = plainNames): string | undefined {
   return typeof badge === 'object' ? translate(runtimeKey(badge.key), badge.args, names) : badge;
 }
 

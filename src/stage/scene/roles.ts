@@ -2,7 +2,7 @@ import type { NodeAt } from '../../run/state/types.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { RoleAppearance } from '../../../workers/core/model/presentation/appearance.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { Ring, View } from '../../../workers/core/model/presentation/view.ts';
+import type { Ring, ProcessView } from '../../../workers/core/model/presentation/process-view.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
 import { translate, translateOr } from '../../base/i18n/text.ts';
 import { appearanceOf, kindOf } from '../../base/protocols/appearance.ts';
@@ -14,7 +14,7 @@ export type NodeRole = { readonly name: string; readonly appearance: RoleAppeara
 const plainAppearance: RoleAppearance = { look: 'open', hue: 'slate' };
 
 /** A server that is not among the voters it knows of: it has not been added yet, or has been removed. */
-function isOutside(node: NodeId, { voters, votersOld = [] }: View): boolean {
+function isOutside(node: NodeId, { voters, votersOld = [] }: ProcessView): boolean {
   return voters !== undefined && !voters.includes(node) && !votersOld.includes(node);
 }
 

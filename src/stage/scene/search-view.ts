@@ -1,5 +1,5 @@
 import type { LinkId, LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
-import type { Search } from '../../../workers/core/model/presentation/view.ts';
+import type { Search } from '../../../workers/core/model/presentation/process-view.ts';
 import type { MarkSize, NodeMark, Scene } from './scene.ts';
 import type { LayerLabels } from '../labels/place.ts';
 import type { Size } from '../layout/geometry.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { BranchInfo } from '../../../workers/service/contract.ts';
-import { raftAppearance } from '../../../workers/protocols/consensus/raft/view.ts';
+import { raftAppearance } from '../../../workers/protocols/consensus/raft/appearance.ts';
 import { meshLayout } from '../layout/mesh.ts';
 import { placeLabels, withPlaces } from '../labels/place.ts';
 import { roomOf } from '../paint/placer.ts';

@@ -1,5 +1,5 @@
 /** A compact log: its newest entries as cells, and the earlier ones folded into ranges. */
-import type { Strip } from '../../../workers/core/model/presentation/view.ts';
+import type { Strip } from '../../../workers/core/model/presentation/process-view.ts';
 import { textWidth } from '../layout/geometry.ts';
 
 /** The entries from `first` to `last`, and their place (px). A cell has a term; a folded range has none. */

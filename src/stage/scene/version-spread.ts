@@ -1,6 +1,6 @@
 import type { NodeAt } from '../../run/state/types.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { Version, View } from '../../../workers/core/model/presentation/view.ts';
+import type { Version, ProcessView } from '../../../workers/core/model/presentation/process-view.ts';
 import { getOrInsert } from '../../../workers/core/util/map.ts';
 
 /** The maximum number of versions in a view. A full list may omit versions that the node has. */
@@ -107,7 +107,7 @@ class Spread {
   }
 
   /** @returns whether the node's versions have changed */
-  update(node: NodeId, view: View | undefined): boolean {
+  update(node: NodeId, view: ProcessView | undefined): boolean {
     const knows = view?.knows;
     const before = this.known.get(node);
     if (before?.knows === knows) return false;
@@ -210,15 +210,15 @@ function add(counts: Map<number, number>, version: number, by: number): void {
   else counts.set(version, count);
 }
 
-const versionsOf = new WeakMap<View, ReadonlyMap<string, number>>();
+const versionsOf = new WeakMap<ProcessView, ReadonlyMap<string, number>>();
 
 /** A view's versions by item. Cached per view, since views are immutable. */
-function known(view: View): ReadonlyMap<string, number> {
+function known(view: ProcessView): ReadonlyMap<string, number> {
   return getOrInsert(versionsOf, view, () => new Map(view.knows ?? []));
 }
 
 /** Whether the receiver already has every version that a message carries, or a newer one. */
-export function isRedundant(carried: readonly Version[], receiver: View | undefined): boolean {
+export function isRedundant(carried: readonly Version[], receiver: ProcessView | undefined): boolean {
   if (carried.length === 0 || !receiver) return false;
   const has = known(receiver);
   return carried.every(([item, version]) => (has.get(item) ?? -Infinity) >= version);

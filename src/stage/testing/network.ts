@@ -7,7 +7,7 @@ import {
   type LinkSpec,
   type NodeSpec,
 } from '../../../workers/core/model/topology.ts';
-import type { Version, View } from '../../../workers/core/model/presentation/view.ts';
+import type { Version, ProcessView } from '../../../workers/core/model/presentation/process-view.ts';
 
 export function node(id: string, position?: GeographicPosition): NodeSpec {
   return { id, label: id, ...(position && { position }) };
@@ -49,7 +49,7 @@ export function grid(
 }
 
 /** A server of a cluster, as its consensus protocol shows it. */
-export function server(id: string, voters: readonly string[], view: Partial<View> = {}, up = true): NodeAt {
+export function server(id: string, voters: readonly string[], view: Partial<ProcessView> = {}, up = true): NodeAt {
   return {
     spec: node(id),
     up,

@@ -28,10 +28,10 @@ function isSameCluster(a: ClusterEntry, b: ClusterEntry | undefined): boolean {
 /** What a protocol's `result` gets to see of a run. */
 function endOf(kernel: Kernel, entry: ClusterEntry, until: Nanoseconds): RunEnd {
   const { world, worldView, folds } = kernel;
-  const running = world.processes.flatMap(({ name, state, node: at, entry: { view } }) => {
+  const running = world.processes.flatMap(({ name, state, node: at, entry: { presenter } }) => {
     const { spec, isPaused } = world.nodes[at]!;
     const runs = name === entry.protocol.name && state !== undefined && !isPaused;
-    return runs ? { node: spec.id, state, view: view.project(state) } : [];
+    return runs ? { node: spec.id, state, view: presenter.project(state) } : [];
   });
   const own = folds.accounts(world).find(({ account }) => isSameCluster(entry, account.entry));
   const metric = (name: string) => lookUp(folds.metricValues(world, kernel.readingTime(until)), name) ?? null;
@@ -44,7 +44,7 @@ function endOf(kernel: Kernel, entry: ClusterEntry, until: Nanoseconds): RunEnd 
  */
 function listProtocolsWithResult({ setup: { scenario, registry, interventions } }: Kernel): ClusterEntry[] {
   const entries = splitIntoClusters(scenario, protocolsOf(scenario, registry), interventions);
-  const appearanceOf = (name: string) => entries.find(({ protocol }) => protocol.name === name)?.view;
+  const appearanceOf = (name: string) => entries.find(({ protocol }) => protocol.name === name)?.presenter;
   const isHidden = ({ protocol }: ClusterEntry): boolean => hasLeadersAbove(scenario, protocol.name, appearanceOf);
   return entries.filter((entry) => entry.result && !isHidden(entry)).reverse();
 }
@@ -67,7 +67,7 @@ function describeNewMember(runs: TwoRuns): AnswerSentence | null {
   }
   const own = world.processes.filter((process) => process.node === world.nodeIndices.get(node));
   const isConsumer = own.some(
-    ({ entry, state }) => state !== undefined && entry.view.project(state).glyph === 'consumer',
+    ({ entry, state }) => state !== undefined && entry.presenter.project(state).glyph === 'consumer',
   );
   if (!isConsumer || handled.size === 0) return null;
   return { key: 'answer.joined.messages', args: { node, count: handled.get(node) ?? 0 } };
@@ -88,9 +88,10 @@ function describeTakeover({ without, with: changed }: TwoRuns): AnswerSentence |
 function listSenders({ world, folds }: Kernel): string[] {
   const counted = folds.accounts(world)[0]?.account.entry?.protocol.name;
   const processes = world.processes.filter(({ name }) => name === counted);
-  return processes.flatMap(({ node, state, entry: { view } }) => {
+  return processes.flatMap(({ node, state, entry: { presenter } }) => {
     const { spec, isPaused } = world.nodes[node]!;
-    const kind = state !== undefined && !isPaused && lookUp(view.nodes ?? {}, view.project(state).glyph ?? '');
+    const kind =
+      state !== undefined && !isPaused && lookUp(presenter.nodes ?? {}, presenter.project(state).glyph ?? '');
     return kind && kind.offersWork ? spec.id : [];
   });
 }

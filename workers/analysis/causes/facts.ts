@@ -42,13 +42,13 @@ export class Facts {
 
   constructor(registry: readonly ProtocolEntry[]) {
     this.#weights = new Map(
-      registry.flatMap(({ view: { notes } }) =>
+      registry.flatMap(({ presenter: { notes } }) =>
         Object.keys(notes)
           .sort()
           .map((key) => [key, notes[key]!.weight] as const),
       ),
     );
-    this.#fixedTimers = new Map(registry.map(({ protocol, view }) => [protocol.name, view.fixedTimers]));
+    this.#fixedTimers = new Map(registry.map(({ protocol, presenter }) => [protocol.name, presenter.fixedTimers]));
   }
 
   get events(): number {

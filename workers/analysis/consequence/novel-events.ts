@@ -30,7 +30,7 @@ export class NovelEvents {
     for (const effect of event.effects) {
       if (effect.kind === 'routes' && effect.changed > 0) isNovel = true;
       if (effect.kind !== 'note') continue;
-      const { notes } = this.#registry.find(({ protocol }) => protocol.name === event.process)!.view;
+      const { notes } = this.#registry.find(({ protocol }) => protocol.name === event.process)!.presenter;
       const weight = lookUp(notes, effect.key)?.weight ?? 0;
       heaviest = Math.max(heaviest, weight);
       if (weight < NOVEL_WEIGHT) continue;

@@ -28,7 +28,7 @@ export function tracerOf({ tape: { head }, tracers }: TracedRun, account: number
 
 /** The account of a user's request: that of the traffic, even where the figures count the routers' own packets. */
 export function findRequestAccount({ head: { folds, world } }: Tape): number {
-  const traffic = folds.accounts(world).findIndex(({ account }) => account.entry?.view.workload);
+  const traffic = folds.accounts(world).findIndex(({ account }) => account.entry?.presenter.workload);
   return folds.subject.unit === 'packets' ? Math.max(0, traffic) : 0;
 }
 

@@ -42,7 +42,7 @@ export function nextTimerOf(world: World, node: string, process: string): number
 /** The role that the page would draw for the process of an event. */
 export function roleAfter(world: World, event: TapeEvent): string {
   const { state, entry } = processOf(world, event);
-  return (state !== undefined && entry.view.project(state).role) || '';
+  return (state !== undefined && entry.presenter.project(state).role) || '';
 }
 
 /** The shapes of the steps, and the lengths of the timers, that a seed's runs have had. */
@@ -82,7 +82,7 @@ export class StepShapes {
     sends = Math.min(sends, 2);
     const name = `${process} ${input.kind === 'receive' ? kindOf(input.message) : input.kind} ${writes} ${sends} ${sent}`;
     return getOrInsert(this.#shapes, name, () => {
-      const isOfWorkload = processOf(world, event).entry.view.workload === true;
+      const isOfWorkload = processOf(world, event).entry.presenter.workload === true;
       return { name, writes: writes && !isOfWorkload, sends, isTimeout: input.kind === 'timer', isOfWorkload };
     });
   }

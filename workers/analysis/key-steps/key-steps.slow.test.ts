@@ -247,7 +247,7 @@ test('the families word only scenarios, notes and slots that exist, alike in bot
     protocols: [],
   });
   expect(Object.keys(named).filter((id) => !builtinScenarios.some((scenario) => scenario.id === id))).toEqual([]);
-  const kinds = new Map(registry.flatMap(({ view }) => Object.entries(view.notes)));
+  const kinds = new Map(registry.flatMap(({ presenter }) => Object.entries(presenter.notes)));
   const written = Object.entries(labels).flatMap(([name, label]) =>
     typeof label === 'function' ? [] : [[name, say(label[0], label[1] ?? label[0])] as const],
   );

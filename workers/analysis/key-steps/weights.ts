@@ -29,12 +29,12 @@ function listNoteWeights(
   );
   const subjects = [scenario.family, entries.at(-1)?.family];
   // The leader of a log below a broker would be taken for the leader of a partition.
-  const appearanceOf = (name: string) => entries.find(({ protocol }) => protocol.name === name)?.view;
+  const appearanceOf = (name: string) => entries.find(({ protocol }) => protocol.name === name)?.presenter;
   const shown = entries.filter(({ protocol }) => !hasLeadersAbove(scenario, protocol.name, appearanceOf));
   const hasTraffic = hasOngoingWork(folds.subject) && folds.outcomes(world).offered >= FEW_UNITS;
   const weights = new Map<string, number>();
-  for (const { family, view, protocol } of shown) {
-    for (const [key, { weight, leads }] of Object.entries(view.notes)) {
+  for (const { family, presenter, protocol } of shown) {
+    for (const [key, { weight, leads }] of Object.entries(presenter.notes)) {
       // An answer says who leads in any layer.
       const isBelow = !subjects.includes(family) && !leads;
       // Without TCP, the kernel's own connections carry the messages.

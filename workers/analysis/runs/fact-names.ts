@@ -10,13 +10,13 @@ import { readFigures } from '../figures.ts';
 function unknownIn(fact: Fact, kernel: Kernel): string[] {
   const { setup, world, folds } = kernel;
   const { nodes, links } = namesOf(setup.scenario, setup.interventions, setup.registry);
-  const views = world.processes.map(({ entry }) => entry.view);
+  const presenters = world.processes.map(({ entry }) => entry.presenter);
   const metrics = readFigures(kernel);
   const checked: readonly (readonly [name: string | undefined, isKnown: (name: string) => boolean])[] = [
     ['node' in fact ? fact.node : undefined, (name) => nodes.has(name)],
     ['link' in fact ? fact.link : undefined, (name) => links.has(name)],
-    ['role' in fact ? fact.role : undefined, (name) => views.some(({ roles = {} }) => Object.hasOwn(roles, name))],
-    ['note' in fact ? fact.note : undefined, (name) => views.some(({ notes }) => Object.hasOwn(notes, name))],
+    ['role' in fact ? fact.role : undefined, (name) => presenters.some(({ roles = {} }) => Object.hasOwn(roles, name))],
+    ['note' in fact ? fact.note : undefined, (name) => presenters.some(({ notes }) => Object.hasOwn(notes, name))],
     [fact.kind === 'metric' ? fact.name : undefined, (name) => Object.hasOwn(metrics, name)],
     [
       'invariant' in fact ? fact.invariant : undefined,

@@ -10,7 +10,7 @@ import {
   type LessonAction,
   type NotePattern,
 } from '../../core/model/presentation/lesson.ts';
-import type { View } from '../../core/model/presentation/view.ts';
+import type { ProcessView } from '../../core/model/presentation/process-view.ts';
 import { writeDuration, type Nanoseconds } from '../../core/model/time.ts';
 import { flightsOf } from '../../core/tape/event-chunk.ts';
 import { isObject } from '../../core/util/json.ts';
@@ -56,11 +56,11 @@ export function resolveAction(
   return { kind: 'drop', packet: flight.packet };
 }
 
-export function viewsOf({ processes }: World, node: NodeRecord | undefined): View[] {
+export function viewsOf({ processes }: World, node: NodeRecord | undefined): ProcessView[] {
   if (!node?.up || node.removed) return [];
   return node.processes.flatMap((index) => {
     const { state, entry } = processes[index]!;
-    return state === undefined ? [] : [entry.view.project(state)];
+    return state === undefined ? [] : [entry.presenter.project(state)];
   });
 }
 

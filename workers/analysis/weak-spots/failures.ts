@@ -25,7 +25,7 @@ const nameOf = ({ name, label }: NodeSpec): string => name ?? label;
 
 function offersWork({ world }: Kernel, node: NodeRecord): boolean {
   const kind = viewsOf(world, node).at(-1)?.glyph ?? '';
-  return node.processes.some((index) => lookUp(world.processes[index]!.entry.view.nodes ?? {}, kind)?.offersWork);
+  return node.processes.some((index) => lookUp(world.processes[index]!.entry.presenter.nodes ?? {}, kind)?.offersWork);
 }
 
 /** Whether a node is never failed: the loss of a client, or of an end of a probe stream, says nothing of the design. */

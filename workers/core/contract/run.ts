@@ -80,8 +80,8 @@ export type RunFacts = {
   readonly route?: boolean;
   /** The translations of a protocol that has no translation files, such as a user's algorithm. */
   readonly texts?: NonNullable<ProtocolEntry['texts']>;
-  /** The node roles of a protocol that has no `view.ts`, such as a user's algorithm. */
-  readonly roles?: NonNullable<ProtocolEntry['view']['roles']>;
+  /** The node roles of a protocol that has no `appearance.ts`, such as a user's algorithm. */
+  readonly roles?: NonNullable<ProtocolEntry['presenter']['roles']>;
   /** The first and last source line of each handler and check in the user's algorithm. */
   readonly codeLines?: NonNullable<ProtocolEntry['code']>['keys'];
   /** Each protocol's behaviour version (`Protocol.behaviour`), by protocol name. */

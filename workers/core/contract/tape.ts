@@ -14,7 +14,7 @@ import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, LinkSpec, NodeId, NodeSpec } from '../model/topology.ts';
 import type { StepCounts, StepLayer } from '../model/presentation/layers.ts';
 import type { Panel } from '../model/presentation/panel.ts';
-import type { View } from '../model/presentation/view.ts';
+import type { ProcessView } from '../model/presentation/process-view.ts';
 import type { BranchId } from './branch.ts';
 import type { Problem, RunId } from './run.ts';
 
@@ -39,7 +39,7 @@ export type NodeFrame = {
   /** The node's clock, if the clock differs from virtual time. */
   readonly clock?: Clock;
   /** What to draw for each of the node's processes, lowest protocol layer first. */
-  readonly processes: readonly { readonly process: string; readonly view: View }[];
+  readonly processes: readonly { readonly process: string; readonly view: ProcessView }[];
 };
 
 /** A link's original definition, and its state at one event. */

@@ -96,8 +96,8 @@ export class Folds {
     // Charts are listed from the highest protocol layer down, and those of stream transports such as TCP last.
     const charted = entries
       .toReversed()
-      .toSorted((a, b) => Number(a.view.streams ?? false) - Number(b.view.streams ?? false));
-    const appearanceOf = (name: string) => entries.find(({ protocol }) => protocol.name === name)?.view;
+      .toSorted((a, b) => Number(a.presenter.streams ?? false) - Number(b.presenter.streams ?? false));
+    const appearanceOf = (name: string) => entries.find(({ protocol }) => protocol.name === name)?.presenter;
     const chartsOf = ({ charts = [], protocol }: (typeof entries)[number]) =>
       charts.filter(({ part }) => part !== 'tracks' || !hasLeadersAbove(scenario, protocol.name, appearanceOf));
     this.charts = wanted === 'all' ? [...charted.flatMap(chartsOf), trafficChart, delaysTable] : [];

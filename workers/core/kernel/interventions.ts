@@ -355,7 +355,7 @@ export class InterventionRunner {
     }
     if (like === undefined) return;
     world.roster = { ...world.roster, joined: [...world.roster.joined, spec.id] };
-    this.#tellMembers((config, { view }) => relisted(config, view.members?.(config), like, spec.id));
+    this.#tellMembers((config, { presenter }) => relisted(config, presenter.members?.(config), like, spec.id));
   }
 
   /** A node that does not run, or is dismissed a second time, goes at once. */

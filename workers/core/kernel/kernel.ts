@@ -20,7 +20,7 @@ import { isAnyAwaitingRelease } from './packet-interventions.ts';
 import { endPause, findPausedNode, postponeUntilResume } from './pause.ts';
 import { stepLayerOf } from './step-layer.ts';
 import { passAlarm, sweepTimers } from './timers.ts';
-import { processView } from './views.ts';
+import { processView } from './process-view.ts';
 import { isRunning, type ProcessRecord, type QueueEntry, type Halt, type Setup, type World } from './world.ts';
 import { stopLeavers } from './shutdown.ts';
 
@@ -423,9 +423,9 @@ function recordOf(
     : { event, time, cause, node, process, by, input, effects };
 }
 
-function hasNotableNote({ entry: { view } }: ProcessRecord, { effects }: TapeEvent): boolean {
+function hasNotableNote({ entry: { presenter } }: ProcessRecord, { effects }: TapeEvent): boolean {
   for (const effect of effects) {
-    if (effect.kind === 'note' && (view.notes[effect.key]?.weight ?? 0) >= STORY_WEIGHT) return true;
+    if (effect.kind === 'note' && (presenter.notes[effect.key]?.weight ?? 0) >= STORY_WEIGHT) return true;
   }
   return false;
 }

@@ -11,13 +11,13 @@ import type { QueueEntry, World } from './world.ts';
 export function stepLayerOf(world: World, registry: Registry, { work }: QueueEntry, handled: Handled): StepLayer {
   if (handled.process !== null) {
     const { name, entry } = world.processes[handled.process]!;
-    return entry.view.stepsAtNotes && isRoutine(handled) ? null : name;
+    return entry.presenter.stepsAtNotes && isRoutine(handled) ? null : name;
   }
   if (!('packet' in work)) return EVERY_LAYER;
-  const viewOf = (name: string) => registry.find(({ protocol }) => protocol.name === name)?.view;
+  const presenterOf = (name: string) => registry.find(({ protocol }) => protocol.name === name)?.presenter;
   const { process, message } = work.packet;
-  const held = viewOf(process)?.holds?.(message);
-  return held && viewOf(held.process)?.seenThrough ? held.process : process;
+  const held = presenterOf(process)?.holds?.(message);
+  return held && presenterOf(held.process)?.seenThrough ? held.process : process;
 }
 
 function isRoutine({ input: { kind }, effects }: Handled): boolean {

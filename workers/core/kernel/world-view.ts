@@ -114,8 +114,8 @@ export class KernelWorldView implements WorldView {
 
 /** The running nodes that believe that they lead. */
 export function leadersOf({ processes, nodes }: World): NodeId[] {
-  return processes.flatMap(({ entry: { view }, state, node }) => {
-    const role = state === undefined || !view.roles ? undefined : view.project(state).role;
-    return role !== undefined && lookUp(view.roles!, role)?.leads ? [nodes[node]!.spec.id] : [];
+  return processes.flatMap(({ entry: { presenter }, state, node }) => {
+    const role = state === undefined || !presenter.roles ? undefined : presenter.project(state).role;
+    return role !== undefined && lookUp(presenter.roles!, role)?.leads ? [nodes[node]!.spec.id] : [];
   });
 }

@@ -4,7 +4,7 @@ import type { Json, JsonObject } from '../util/json.ts';
 import type { DropReason, Flight, PacketId } from './packet.ts';
 import type { Nanoseconds } from './time.ts';
 import type { LinkDirection, LinkId, LinkSpec, NodeId, NodeSpec } from './topology.ts';
-import type { View } from './presentation/view.ts';
+import type { ProcessView } from './presentation/process-view.ts';
 
 /** The input that triggered an event. */
 export type Input<Message = Json, Request = Json> =
@@ -155,7 +155,7 @@ export type TapeEvent<Message = Json, Request = Json> = {
    * What the page draws for the process after the event. Present only in events sent to the page or exported to a file,
    * and not covered by the run's digest.
    */
-  readonly view?: View;
+  readonly view?: ProcessView;
   /** The process's whole state after the event, if requested. Not part of the digest. */
   readonly state?: Json;
 };

@@ -10,7 +10,7 @@ import type { Scenario } from './scenario.ts';
 export type Joining = 'by-itself' | 'live' | 'restart';
 
 export type Members = {
-  /** The kinds of node that can be copied, by `View.glyph`. "Add a server" takes the first that the run has. */
+  /** The kinds of node that can be copied, by `ProcessView.glyph`. "Add a server" takes the first that the run has. */
   readonly kinds: { readonly [glyph: string]: Joining };
   /** The kind whose nodes all talk to each other. */
   readonly cluster?: string;

@@ -2,7 +2,7 @@
 import { describe, expectTypeOf, test } from 'vitest';
 import type { CapturedBytes, MessageBytes, StreamBytes } from './bytes.ts';
 import type { Invariant, Metric } from './invariant.ts';
-import type { ProtocolView } from './presentation/appearance.ts';
+import type { Presenter } from './presentation/appearance.ts';
 import type { ChartFold } from './presentation/chart.ts';
 import type { defineEntry, Protocol, ProtocolEntry } from './protocol.ts';
 
@@ -19,11 +19,11 @@ type Definition = Parameters<typeof defineEntry<Declared, State, Message, 'tick'
 
 describe('the definition of a protocol', () => {
   test('takes a view of its own state, messages and requests, and no other', () => {
-    expectTypeOf<ProtocolView<State, Message, Request>>().toExtend<Definition['view']>();
-    expectTypeOf<ProtocolView<Other, Message>>().not.toExtend<Definition['view']>();
-    expectTypeOf<ProtocolView<State & Other, Message>>().not.toExtend<Definition['view']>();
-    expectTypeOf<ProtocolView<State, Ping>>().not.toExtend<Definition['view']>();
-    expectTypeOf<ProtocolView<State, Message, Other>>().not.toExtend<Definition['view']>();
+    expectTypeOf<Presenter<State, Message, Request>>().toExtend<Definition['presenter']>();
+    expectTypeOf<Presenter<Other, Message>>().not.toExtend<Definition['presenter']>();
+    expectTypeOf<Presenter<State & Other, Message>>().not.toExtend<Definition['presenter']>();
+    expectTypeOf<Presenter<State, Ping>>().not.toExtend<Definition['presenter']>();
+    expectTypeOf<Presenter<State, Message, Other>>().not.toExtend<Definition['presenter']>();
   });
 
   test('takes bytes of its own messages, state and configuration, and no other', () => {
@@ -51,7 +51,7 @@ describe('the definition of a protocol', () => {
 
   test('is no entry of a registry until defineEntry has checked it', () => {
     expectTypeOf<Definition>().not.toExtend<ProtocolEntry>();
-    expectTypeOf<ProtocolView<State, Message>>().not.toExtend<ProtocolEntry['view']>();
+    expectTypeOf<Presenter<State, Message>>().not.toExtend<ProtocolEntry['presenter']>();
     expectTypeOf<ReturnType<typeof defineEntry>>().toEqualTypeOf<ProtocolEntry>();
   });
 });

@@ -20,7 +20,7 @@ import type { Nanoseconds } from './time.ts';
 import type { LinkId, NodeId, Topology } from './topology.ts';
 import type { ResultDescriber } from './result.ts';
 import type { Trials } from './trials.ts';
-import type { AnyProtocolView, ProtocolView } from './presentation/appearance.ts';
+import type { AnyPresenter, Presenter } from './presentation/appearance.ts';
 import type { Roster } from './members.ts';
 
 /** A next hop: a neighbour, and the link to it. */
@@ -218,7 +218,7 @@ export type BugSwitch = { readonly name: string; readonly rule: string };
  */
 export interface ProtocolEntry {
   readonly protocol: AnyProtocol;
-  readonly view: AnyProtocolView;
+  readonly presenter: AnyPresenter;
   readonly invariants: readonly Invariant[];
   readonly metrics: readonly Metric[];
   /** Defines the live metrics (delay, throughput, reliability) of runs in which this protocol is the highest layer. */
@@ -335,19 +335,19 @@ export interface EntryDefinition<
   State,
   Message,
   Timer extends string,
-> extends Partial<Omit<ProtocolEntry, 'protocol' | 'view' | 'bytes' | 'charts' | 'lowerLayers' | 'result'>> {
+> extends Partial<Omit<ProtocolEntry, 'protocol' | 'presenter' | 'bytes' | 'charts' | 'lowerLayers' | 'result'>> {
   readonly result?: NoInfer<ResultDescriber<State>>;
   readonly settings: S;
   readonly requests?: R;
   readonly lowerLayers?: (config: NoInfer<ConfigOf<S>>, nodes: readonly NodeId[]) => readonly ProcessSpec[];
   readonly protocol: Protocol<NoInfer<ConfigOf<S>>, State, Message, Timer, NoInfer<RequestOf<R>>>;
-  readonly view: NoInfer<ProtocolView<State, Message, RequestOf<R>>>;
+  readonly presenter: NoInfer<Presenter<State, Message, RequestOf<R>>>;
   readonly bytes?: NoInfer<ProtocolBytes<Message, State, ConfigOf<S>>>;
   readonly charts?: NoInfer<readonly ChartFold<Json, ConfigOf<S>>[]>;
 }
 
 /**
- * Defines a protocol's registry entry. The compiler checks that the state machine, view, encoding and charts use the
+ * Defines a protocol's registry entry. The compiler checks that the state machine, presenter, encoding and charts use the
  * same types, which are then erased. That is safe because each of the four is only ever given the states, messages and
  * configurations of its own protocol.
  */

@@ -1,6 +1,6 @@
 import type { Violation, WorldView } from './invariant.ts';
 import type { AnswerSentence } from './presentation/answer.ts';
-import type { View } from './presentation/view.ts';
+import type { ProcessView } from './presentation/process-view.ts';
 import type { NodeId } from './topology.ts';
 import type { Agreement } from './work/account.ts';
 
@@ -8,7 +8,7 @@ import type { Agreement } from './work/account.ts';
 export type RunEnd<State = unknown> = {
   readonly worldView: WorldView;
   /** The processes whose nodes are up and not paused. */
-  readonly running: readonly { readonly node: NodeId; readonly state: State; readonly view: View }[];
+  readonly running: readonly { readonly node: NodeId; readonly state: State; readonly view: ProcessView }[];
   readonly agreement: Agreement | null;
   readonly metric: (name: string) => number | null;
   /** Those of the whole run. */

@@ -14,7 +14,7 @@ import type { StepLayer } from '../model/presentation/layers.ts';
 import type { NodeId } from '../model/topology.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { PAUSE_EVENTS, type Pausable, type Tape } from './tape.ts';
-import { processView } from '../kernel/views.ts';
+import { processView } from '../kernel/process-view.ts';
 import { findNode, type World } from '../kernel/world.ts';
 import { flightEffect } from '../kernel/packet-interventions.ts';
 
@@ -101,6 +101,6 @@ function panelsOf(world: World, id: NodeId, only: string | null = null): Process
   return node.processes.flatMap((index) => {
     const process = world.processes[index]!;
     if (process.state === undefined || (only !== null && process.name !== only)) return [];
-    return [{ node: id, process: process.name, panels: process.entry.view.panels(process.state) }];
+    return [{ node: id, process: process.name, panels: process.entry.presenter.panels(process.state) }];
   });
 }

@@ -19,7 +19,7 @@ export function markEvent(happened: TapeEvent, before: readonly Mark[], { scenar
     const { intervention, applied } = input;
     return { kind: 'intervention', event, time, id: intervention.id, do: intervention.do, applied };
   }
-  const appearanceOf = (name: string) => registry.find(({ protocol }) => protocol.name === name)?.view;
+  const appearanceOf = (name: string) => registry.find(({ protocol }) => protocol.name === name)?.presenter;
   for (const effect of effects) {
     if (effect.kind === 'routes' && effect.changed > 0) {
       const last = before.at(-1);

@@ -15,7 +15,7 @@ export class Moments {
   private list: readonly RunHighlight[];
 
   constructor(registry: Registry, before: readonly RunHighlight[] = []) {
-    const weights = registry.flatMap(({ view: { notes } }) =>
+    const weights = registry.flatMap(({ presenter: { notes } }) =>
       Object.keys(notes)
         .sort()
         .map((key) => [key, notes[key]!.weight] as const),

@@ -14,7 +14,7 @@ const SEEDS = Number(process.env['NETSPLIT_HUNT_SEEDS'] ?? 200);
 const HEADS = ['seed', 'events', 'seed, random times only', 'events'];
 
 function huntIn(scenario: Scenario, protocols: Registry, effort: number): Hunt {
-  const faults = usualFaults(protocolsOf(scenario, protocols).map(({ view }) => view));
+  const faults = usualFaults(protocolsOf(scenario, protocols).map(({ presenter }) => presenter));
   return { scenario, registry: protocols, faults, effort };
 }
 

@@ -12,7 +12,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { emptyTable, tableSet, type Table } from '../../core/util/table.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import { otherEnd, type NodeId, type Topology } from '../../core/model/topology.ts';
-import type { ProtocolView } from '../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../core/model/presentation/appearance.ts';
 import { isEventOf } from '../../protocols/shared/folds/access.ts';
 import { scenarioOf } from './small.ts';
 
@@ -120,7 +120,7 @@ const protocol: Protocol<Config, State, Message, Timer, Json> = {
   },
 };
 
-const view: ProtocolView<State, Message> = {
+const presenter: Presenter<State, Message> = {
   project: ({ rounds, answered, beats }) => ({
     glyph: 'disc',
     badge: String(rounds),
@@ -152,7 +152,7 @@ const echo: Protocol<Json, { readonly heard: number }, never, never, never> = {
   },
 };
 
-const echoView: ProtocolView<{ readonly heard: number }, never> = {
+const echoPresenter: Presenter<{ readonly heard: number }, never> = {
   project: ({ heard }) => ({ glyph: 'disc', numbers: { heard } }),
   panels: () => [],
   glyphs: {},
@@ -173,7 +173,7 @@ const answers: Metric<number> = {
 
 const chatterEntry = defineEntry({
   protocol,
-  view,
+  presenter,
   invariants: [],
   metrics: [answers],
   bugs: [],
@@ -186,7 +186,7 @@ const chatterEntry = defineEntry({
 
 const echoEntry = defineEntry({
   protocol: echo,
-  view: echoView,
+  presenter: echoPresenter,
   invariants: [],
   metrics: [],
   bugs: [],

@@ -10,7 +10,7 @@ import type { Scenario, WorkloadRequest } from '../../core/model/scenario.ts';
 import { emptyTable, tableSet, type Table } from '../../core/util/table.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Topology } from '../../core/model/topology.ts';
-import type { ProtocolView } from '../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../core/model/presentation/appearance.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { ask, eventsOf, scenarioOf, setupOf } from './small.ts';
 
@@ -152,7 +152,7 @@ const protocol: Protocol<Json, CourierState, Message, string, Errand> = {
   },
 };
 
-const view: ProtocolView<CourierState, Message> = {
+const presenter: Presenter<CourierState, Message> = {
   project: (state) => ({ glyph: 'plain', numbers: { received: state.received.length } }),
   panels: (state) => [
     {
@@ -169,7 +169,7 @@ const view: ProtocolView<CourierState, Message> = {
 
 export const courierEntry = defineEntry({
   protocol,
-  view,
+  presenter,
   invariants: [],
   metrics: [],
   bugs: [],

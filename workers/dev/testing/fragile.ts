@@ -9,7 +9,7 @@ import type { Json } from '../../core/util/json.ts';
 import { defineEntry, type Protocol, type Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
-import type { ProtocolView } from '../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../core/model/presentation/appearance.ts';
 import { linkOf, nodeOf, scenarioOf } from './small.ts';
 
 declare module '../../core/model/note.ts' {
@@ -69,7 +69,7 @@ const neverTwoDown: Invariant = {
   },
 };
 
-const view: ProtocolView<State, Message> = {
+const presenter: Presenter<State, Message> = {
   project: ({ said }) => ({ glyph: 'plain', numbers: { said } }),
   panels: () => [],
   glyphs: { Number: { shape: 'dot', hue: 'slate' } },
@@ -78,7 +78,7 @@ const view: ProtocolView<State, Message> = {
 };
 
 export const fragileRegistry: Registry = [
-  defineEntry({ protocol, view, invariants: [inOrder, neverTwoDown], metrics: [], bugs: [], settings: {} }),
+  defineEntry({ protocol, presenter, invariants: [inOrder, neverTwoDown], metrics: [], bugs: [], settings: {} }),
 ];
 
 /** Four nodes in a full mesh. */

@@ -38,7 +38,7 @@ const pureWith =
   ({ kind, target }: Import): boolean =>
     kind === 'file' ? within(...folders)(target) : kind === 'package' && purePackages.test(target);
 
-const ofProtocolForPage = /^workers\/protocols\/.*\b(view|controls|scenarios|course|text\.\w+)\.ts$/;
+const ofProtocolForPage = /^workers\/protocols\/.*\b(appearance|controls|scenarios|course|text\.\w+)\.ts$/;
 const vocabulary = ['workers/core/model', 'workers/core/util'];
 const forPage = within(
   'workers/service/contract.ts',
@@ -64,7 +64,7 @@ export const rules: readonly Rule[] = [
     allows: ({ target }) => !/^(react|react-dom|zustand|d3(-.*)?)(\/|$)/.test(target),
   },
   {
-    says: 'src/ knows of workers/ only contract.ts, model/, io/members/, the search, the report of a sweep, of weak spots or of availability, and a protocol’s view.ts, controls.ts, text.*.ts, scenarios.ts, and the course: ask the worker for the rest',
+    says: 'src/ knows of workers/ only contract.ts, model/, io/members/, the search, the report of a sweep, of weak spots or of availability, and a protocol’s appearance.ts, controls.ts, text.*.ts, scenarios.ts, and the course: ask the worker for the rest',
     applies: product(within('src')),
     allows: ({ kind, target, specifier }) =>
       kind !== 'file' ||

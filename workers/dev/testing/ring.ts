@@ -4,7 +4,7 @@ import { defineEntry, type Protocol } from '../../core/model/protocol.ts';
 import { SCENARIO_VERSION, type Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import { defaultDirection, type LinkDirection, type LinkSpec, type NodeSpec } from '../../core/model/topology.ts';
-import type { ProtocolView } from '../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../core/model/presentation/appearance.ts';
 
 type RingState = { readonly received: number };
 type RingMessage = { readonly kind: 'Token'; readonly number: number };
@@ -26,7 +26,7 @@ const protocol: Protocol<Json, RingState, RingMessage, never, Json> = {
   },
 };
 
-const view: ProtocolView<RingState, RingMessage> = {
+const presenter: Presenter<RingState, RingMessage> = {
   project: (state) => ({ glyph: 'plain', numbers: { received: state.received } }),
   panels: () => [],
   glyphs: { Token: { shape: 'square', hue: 'blue' } },
@@ -34,7 +34,7 @@ const view: ProtocolView<RingState, RingMessage> = {
   notes: {},
 };
 
-export const ringEntry = defineEntry({ protocol, view, invariants: [], metrics: [], bugs: [], settings: {} });
+export const ringEntry = defineEntry({ protocol, presenter, invariants: [], metrics: [], bugs: [], settings: {} });
 
 /** A ring of `size` nodes, each of which starts one token clockwise. */
 export function ringScenario(size: number, direction: Partial<LinkDirection> = {}): Scenario {

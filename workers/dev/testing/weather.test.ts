@@ -51,7 +51,7 @@ test('it says everything in both languages', () => {
 
 test('workers/protocols/README.md shows it as it is', () => {
   const page = readFileSync(`${root}/workers/protocols/README.md`, 'utf8');
-  for (const file of ['protocol.ts', 'view.ts', 'notes.ts']) {
+  for (const file of ['protocol.ts', 'appearance.ts', 'notes.ts']) {
     expect(page).toContain(readFileSync(`${import.meta.dirname}/weather/${file}`, 'utf8'));
   }
 });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
-import type { View } from '../../core/model/presentation/view.ts';
+import type { ProcessView } from '../../core/model/presentation/process-view.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import { readCapture } from './read.ts';
@@ -19,7 +19,7 @@ function seen(
 ): readonly (string | undefined)[] {
   const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions: scenario.interventions });
   kernel.detail = { views: true, states: false };
-  let view: View | undefined;
+  let view: ProcessView | undefined;
   return times.map((time) => {
     for (let event = kernel.step(time); event; event = kernel.step(time)) {
       if (event.node === node && event.process === process) view = event.view;

@@ -63,7 +63,7 @@ export class TrafficReader {
     // No folds: the tape has already evaluated the checks.
     this.#kernel = new Kernel({ ...setup, folds: 'none' });
     this.#kernel.detail = { views: false, states: true };
-    const captured = protocolsOf(setup.scenario, setup.registry).some(({ view }) => view.recorded);
+    const captured = protocolsOf(setup.scenario, setup.registry).some(({ presenter }) => presenter.recorded);
     this.#own = new Map(captured ? setup.scenario.topology.nodes.map((node) => [node.id, node]) : []);
     this.#framer = new Framer(setup.scenario, setup.registry, true);
   }

@@ -103,7 +103,7 @@ function withNetworkChanges(scenario: Scenario, changes: readonly NetworkChange[
 /** Gives a copy the processes, settings and role of a member. Without `copy`, strikes the member from the settings. */
 function withMember(scenario: Scenario, member: NodeId, copy: NodeId | undefined, registry: Registry): Scenario {
   const processes = scenario.processes.map(({ nodes, config, ...spec }): ProcessSpec => {
-    const members = registry.find(({ protocol }) => protocol.name === spec.protocol)?.view.members?.(config);
+    const members = registry.find(({ protocol }) => protocol.name === spec.protocol)?.presenter.members?.(config);
     const runsOnCopy = copy !== undefined && nodes !== 'all' && nodes.includes(member);
     return {
       ...spec,

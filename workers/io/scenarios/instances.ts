@@ -45,7 +45,7 @@ export const highestNumber = (instances: readonly NodeId[], part: string): numbe
 export function joinsLive(part: string, scenario: Scenario, registry: Registry): boolean {
   const [node = ''] = instancesOf(part, scenario);
   const layers = scenario.processes.flatMap(({ protocol, nodes, config }) => {
-    const { nodes: declared = {}, members } = registry.find((each) => each.protocol.name === protocol)?.view ?? {};
+    const { nodes: declared = {}, members } = registry.find((each) => each.protocol.name === protocol)?.presenter ?? {};
     const { kinds, fixed } = members?.(config) ?? {};
     if (fixed?.includes(node)) return 'restart';
     if (!kinds || (nodes !== 'all' && !nodes.includes(node))) return [];

@@ -55,8 +55,8 @@ export function checkMemory(scenario: Scenario, registry: Registry, until: Nanos
   }
 }
 
-function nameOf({ protocol, view, placements = [] }: ProtocolEntry): string {
-  return view.spelling ?? placements.find(({ name }) => name === protocol.name)?.title.en ?? protocol.name;
+function nameOf({ protocol, presenter, placements = [] }: ProtocolEntry): string {
+  return presenter.spelling ?? placements.find(({ name }) => name === protocol.name)?.title.en ?? protocol.name;
 }
 
 type Network = { readonly nodes: readonly NodeId[]; readonly links: readonly LinkSpec[] };

@@ -5,7 +5,7 @@
 import type { Json } from '../../core/util/json.ts';
 import { tableGet, tableRemove, tableSet, type Table } from '../../core/util/table.ts';
 import type { Panel } from '../../core/model/presentation/panel.ts';
-import type { Strip } from '../../core/model/presentation/view.ts';
+import type { Strip } from '../../core/model/presentation/process-view.ts';
 
 const DIGITS = 10;
 

@@ -5,9 +5,9 @@ import { registry } from '../registry.ts';
 import { abilene } from './scenarios/abilene.ts';
 import { textbook } from './scenarios/textbook.ts';
 import { twoAreas } from './scenarios/two-areas.ts';
-import { dijkstraView } from './dijkstra/panels.ts';
+import { dijkstraPresenter } from './dijkstra/panels.ts';
 import type { State as DijkstraState } from './dijkstra/state.ts';
-import { linkStateView } from './link-state/panels.ts';
+import { linkStatePresenter } from './link-state/panels.ts';
 import { texts as dijkstraTexts } from './dijkstra/text.en.ts';
 import { texts as linkStateTexts } from './link-state/text.en.ts';
 import { texts as probeTexts } from './probe/text.en.ts';
@@ -38,14 +38,14 @@ const values = (table: Extract<Panel, { kind: 'table' }>): (string | number | nu
   table.rows.map(({ cells }) => cells.map((cell) => cell.value));
 
 test('a summary-LSA stands under its border router, and does not pass for a link of the other area', () => {
-  const { rows } = panel(linkStateView.panels(stateOf(run(twoAreas, 11 * SECOND), 'A')), 'table', 'database');
+  const { rows } = panel(linkStatePresenter.panels(stateOf(run(twoAreas, 11 * SECOND), 'A')), 'table', 'database');
   expect(rows.map(({ cells }) => cells[0]?.node)).toEqual(['A', 'B', 'C', 'D', 'D', 'D', 'D']);
   expect(rows[4]?.cells[2]).toMatchObject({ value: 'link-state.type.summary', nodes: [{ node: 'E', value: 10 }] });
 });
 
 describe('Link-State at Indianapolis after Denver–Kansas City is cut', () => {
   const done = run(abilene, 14 * SECOND, [at(11 * SECOND, { kind: 'cut', link: 'DNVR-KSCY' })]);
-  const panels = linkStateView.panels(stateOf(done, 'IPLS'));
+  const panels = linkStatePresenter.panels(stateOf(done, 'IPLS'));
 
   test('the forwarding table says what each destination cost before', () => {
     const rows = values(panel(panels, 'table', 'forwarding'));
@@ -118,12 +118,12 @@ describe('Link-State at Indianapolis after Denver–Kansas City is cut', () => {
     const state = stateOf(before, 'IPLS');
     expect(state.spf.lsas).not.toEqual(state.database.chunks.flatMap(({ copies }) => copies).map(({ lsa }) => lsa));
     expect(
-      panel(linkStateView.panels(state), 'tree', 'tree').settled.find(({ node }) => node === 'DNVR')?.distance,
+      panel(linkStatePresenter.panels(state), 'tree', 'tree').settled.find(({ node }) => node === 'DNVR')?.distance,
     ).toBe(1187);
   });
 
   test('the same state gives the same panels, so that only changes have to travel', () => {
-    const again = linkStateView.panels(stateOf(done, 'IPLS'));
+    const again = linkStatePresenter.panels(stateOf(done, 'IPLS'));
     for (const id of ['forwarding', 'tree', 'last', 'neighbours']) {
       expect(again.find((item) => item.id === id)).toBe(panels.find((item) => item.id === id));
     }
@@ -131,16 +131,16 @@ describe('Link-State at Indianapolis after Denver–Kansas City is cut', () => {
 
   test('what a router knows is what updates carry: an update is news until the receiver knows its versions', () => {
     const [update] = received(done, 'LinkStateUpdate').filter((event) => event.time > 11 * SECOND);
-    const [version] = linkStateView.versionsIn!(update!.input.message as never);
-    expect(linkStateView.project(stateOf(done, 'IPLS')).knows).toContainEqual(version);
+    const [version] = linkStatePresenter.versionsIn!(update!.input.message as never);
+    expect(linkStatePresenter.project(stateOf(done, 'IPLS')).knows).toContainEqual(version);
   });
 
   test('at most 64 versions are known, the newest last', () => {
     const large = run(network(Array.from({ length: 80 }, (_item, index) => ['hub', `n${index}`] as const)), 5 * SECOND);
-    const { knows, numbers } = linkStateView.project(stateOf(large, 'n0'));
+    const { knows, numbers } = linkStatePresenter.project(stateOf(large, 'n0'));
     expect(knows).toHaveLength(64);
     expect(numbers['lsas']).toBe(81);
-    const rows = values(panel(linkStateView.panels(stateOf(large, 'n0')), 'table', 'database'));
+    const rows = values(panel(linkStatePresenter.panels(stateOf(large, 'n0')), 'table', 'database'));
     expect(rows).toHaveLength(64);
     expect(rows[0]?.[0]).toBe(knows?.at(-1)?.[0]);
   });
@@ -155,7 +155,7 @@ test('a destination that is lost stands in the table with what it cost', () => {
     20 * SECOND,
     [at(12 * SECOND, { kind: 'cut', link: 'b-c' })],
   );
-  expect(values(panel(linkStateView.panels(stateOf(done, 'a')), 'table', 'forwarding'))).toEqual([
+  expect(values(panel(linkStatePresenter.panels(stateOf(done, 'a')), 'table', 'forwarding'))).toEqual([
     ['c', null, 2, '∞'],
     ['b', 'b', null, 1],
   ]);
@@ -169,7 +169,7 @@ describe('Dijkstra on the textbook graph', () => {
 
   test('after u is settled and v, w, x are found: queue and distances', () => {
     // Start, settle u, three links.
-    const panels = dijkstraView.panels(stateAfter(5));
+    const panels = dijkstraPresenter.panels(stateAfter(5));
     expect(values(panel(panels, 'table', 'queue'))).toEqual([
       ['x', 1],
       ['v', 2],
@@ -188,7 +188,7 @@ describe('Dijkstra on the textbook graph', () => {
 
   test('relaxing x–w gives up the way over u–w: 1 + 3 = 4 instead of 5', () => {
     // As above; then settle x, and three of its links.
-    const { search } = dijkstraView.project(stateAfter(9));
+    const { search } = dijkstraPresenter.project(stateAfter(9));
     expect(search?.nodes.map(({ node, distance, standing }) => `${node} ${distance ?? '∞'} ${standing}`)).toEqual([
       'u 0 settled',
       'x 1 settled',
@@ -213,7 +213,7 @@ describe('Dijkstra on the textbook graph', () => {
   });
 
   test('at the end: the whole tree and the routes', () => {
-    const panels = dijkstraView.panels(stateAfter(100));
+    const panels = dijkstraPresenter.panels(stateAfter(100));
     expect(panel(panels, 'tree', 'tree').links).toEqual(['u-x', 'u-v', 'x-y', 'w-y', 'y-z']);
     expect(values(panel(panels, 'table', 'forwarding'))).toHaveLength(5);
   });
@@ -240,7 +240,7 @@ describe('Dijkstra on a large map', () => {
 
   test('each step shows the nearest hundred of the queue, and the distances around the current node', () => {
     // Start, settle the hub, its links, settle the nearest, one of its links.
-    const panels = dijkstraView.panels(wheel(150, 154));
+    const panels = dijkstraPresenter.panels(wheel(150, 154));
     const queue = panel(panels, 'table', 'queue');
     expect(queue.aside?.args).toEqual({ shown: 100, size: 149 });
     expect(values(queue).slice(0, 2)).toEqual([
@@ -256,14 +256,14 @@ describe('Dijkstra on a large map', () => {
   });
 
   test('the link being tried is among the hundred of a hub', () => {
-    const rows = panel(dijkstraView.panels(wheel(150, 142)), 'table', 'distances').rows;
+    const rows = panel(dijkstraPresenter.panels(wheel(150, 142)), 'table', 'distances').rows;
     expect(rows).toHaveLength(101);
     expect(rows.find(({ highlight }) => highlight)?.cells[0]?.value).toBe('n0139');
   });
 
   test('above a thousand nodes the tree comes when the search has ended, with all distances', () => {
-    expect(dijkstraView.panels(wheel(1_000, 1_100)).map(({ id }) => id)).toEqual(['queue', 'distances']);
-    const done = dijkstraView.panels(wheel(1_000, 10_000));
+    expect(dijkstraPresenter.panels(wheel(1_000, 1_100)).map(({ id }) => id)).toEqual(['queue', 'distances']);
+    const done = dijkstraPresenter.panels(wheel(1_000, 10_000));
     expect(done.map(({ id }) => id)).toEqual(['distances', 'tree', 'forwarding']);
     expect(panel(done, 'table', 'distances').rows).toHaveLength(1_001);
   });
@@ -286,8 +286,8 @@ describe('Dijkstra on a large map', () => {
     let steps = 0;
     do {
       const state = kernel.worldView.state('s', 'dijkstra') as DijkstraState;
-      const tree = panel(dijkstraView.panels(state), 'tree', 'tree');
-      expect(tree).toEqual(panel(dijkstraView.panels(structuredClone(state)), 'tree', 'tree'));
+      const tree = panel(dijkstraPresenter.panels(state), 'tree', 'tree');
+      expect(tree).toEqual(panel(dijkstraPresenter.panels(structuredClone(state)), 'tree', 'tree'));
       trees.add(tree);
       steps++;
     } while (kernel.step(SECOND));
@@ -299,11 +299,13 @@ describe('Dijkstra on a large map', () => {
 test('every title and column of every panel is a text', () => {
   const done = run(abilene, 12 * SECOND, [at(11 * SECOND, { kind: 'cut', link: 'DNVR-KSCY' })]);
   const shown = abilene.processes.flatMap(({ protocol }) => {
-    const { view } = registry.find((entry) => entry.protocol.name === protocol)!;
-    return abilene.topology.nodes.flatMap(({ id }) => view.panels(done.kernel.worldView.state(id, protocol)!));
+    const { presenter } = registry.find((entry) => entry.protocol.name === protocol)!;
+    return abilene.topology.nodes.flatMap(({ id }) => presenter.panels(done.kernel.worldView.state(id, protocol)!));
   });
   const steps = [1, 5, 100].flatMap((events) =>
-    dijkstraView.panels(run(textbook, SECOND, [], events).kernel.worldView.state('u', 'dijkstra') as DijkstraState),
+    dijkstraPresenter.panels(
+      run(textbook, SECOND, [], events).kernel.worldView.state('u', 'dijkstra') as DijkstraState,
+    ),
   );
   const keys = [...shown, ...steps].flatMap((item) => [
     item.title.key,

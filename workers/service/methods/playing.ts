@@ -67,7 +67,7 @@ export function playingMethods(service: Service) {
       tape.leave(world);
       return record?.state === undefined
         ? null
-        : { event, state: record.state, panels: record.entry.view.panels(record.state) };
+        : { event, state: record.state, panels: record.entry.presenter.panels(record.state) };
     },
 
     async measure(run, branch, event, where = 'playhead', parts = LARGE_PARTS, playhead) {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { EventChunk } from '../../../../workers/service/contract.ts';
 import type { Effect, TapeEvent } from '../../../../workers/core/model/event.ts';
 import { defaultDirection } from '../../../../workers/core/model/topology.ts';
-import type { View } from '../../../../workers/core/model/presentation/view.ts';
+import type { ProcessView } from '../../../../workers/core/model/presentation/process-view.ts';
 import { pieceOf } from './piece.ts';
 import { clusterHistoryOf, type ClusterHistory } from './cluster-history.ts';
 import { bandsOf, reignLabels } from './term-bar.ts';
@@ -13,12 +13,12 @@ const links = [
   ['b', 'c'],
   ['a', 'c'],
 ] as const;
-const view = (role: string, currentTerm: number): View => ({ glyph: 'disc', role, numbers: { currentTerm } });
+const view = (role: string, currentTerm: number): ProcessView => ({ glyph: 'disc', role, numbers: { currentTerm } });
 
 type ScriptedEvent = {
   readonly time: number;
   readonly node?: string;
-  readonly view?: View;
+  readonly view?: ProcessView;
   readonly effects?: readonly Effect[];
 };
 

@@ -14,7 +14,7 @@ import {
 } from '../../../../workers/core/model/packet.ts';
 import type { Nanoseconds } from '../../../../workers/core/model/time.ts';
 import type { LinkId, NodeId } from '../../../../workers/core/model/topology.ts';
-import { leads, termOf, type ProcessView } from '../../../base/protocols/appearance.ts';
+import { leads, termOf, type LayerView } from '../../../base/protocols/appearance.ts';
 import { linkJoinsEnds } from '../../../run/frames/connection.ts';
 import { kindOf, type ArrowKind } from './kinds.ts';
 
@@ -98,7 +98,7 @@ export type DiagramPiece = {
   readonly actions: readonly Action[];
 };
 
-function lifeOf(up: boolean, processes: readonly ProcessView[]): Life {
+function lifeOf(up: boolean, processes: readonly LayerView[]): Life {
   const role = processes.findLast(({ view }) => view.role !== undefined);
   const term = processes.findLast((each) => termOf(each) !== undefined);
   return {
@@ -120,7 +120,7 @@ class LifeRecorder {
   readonly lifeChanges: LifeChange[] = [];
   readonly links = new Map<LinkId, { readonly ends: readonly [NodeId, NodeId]; readonly joins: boolean }>();
   readonly linkChanges: LinkChange[] = [];
-  private readonly now = new Map<NodeId, { up: boolean; processes: readonly ProcessView[]; life: Life }>();
+  private readonly now = new Map<NodeId, { up: boolean; processes: readonly LayerView[]; life: Life }>();
   private readonly ends = new Map<LinkId, readonly [NodeId, NodeId]>();
 
   constructor({ opening }: EventChunk) {
@@ -174,7 +174,7 @@ class LifeRecorder {
     }
   }
 
-  private live({ event, time }: TapeEvent, node: NodeId, up: boolean, processes: readonly ProcessView[]): void {
+  private live({ event, time }: TapeEvent, node: NodeId, up: boolean, processes: readonly LayerView[]): void {
     const before = this.now.get(node)?.life;
     const life = lifeOf(up, processes);
     const same = before !== undefined && sameLife(before, life);

@@ -1,4 +1,4 @@
-/** The arrows that processes declare (`View.arrows`): bowed, so that they lie beside the links and not on them. */
+/** The arrows that processes declare (`ProcessView.arrows`): bowed, so that they lie beside the links and not on them. */
 import { select } from 'd3-selection';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { Frame } from '../../../run/state/types.ts';

@@ -4,7 +4,7 @@
  */
 import { select } from 'd3-selection';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
-import type { GossipState } from '../../../../workers/core/model/presentation/view.ts';
+import type { GossipState } from '../../../../workers/core/model/presentation/process-view.ts';
 import { translate } from '../../../base/i18n/text.ts';
 import { labelsAll } from '../../layout/detail.ts';
 import { around, measureLine } from '../../labels/forms.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Search, SearchedNode } from '../../../../workers/core/model/presentation/view.ts';
+import type { Search, SearchedNode } from '../../../../workers/core/model/presentation/process-view.ts';
 import { sessionNames } from '../../../run/state/session-names.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import { useFrame } from '../../../run/state/useFrame.ts';

@@ -1,5 +1,5 @@
 import { select, type Selection } from 'd3-selection';
-import type { Search, SearchedNode } from '../../../../workers/core/model/presentation/view.ts';
+import type { Search, SearchedNode } from '../../../../workers/core/model/presentation/process-view.ts';
 import { textWidth } from '../../layout/geometry.ts';
 import type { NodeMark, Scene } from '../../scene/scene.ts';
 import { addRect, addText, addPath } from '../../svg.ts';

@@ -2,7 +2,7 @@
 import { select } from 'd3-selection';
 import './search.css';
 import type { LinkId, NodeId } from '../../../../workers/core/model/topology.ts';
-import type { Search, SearchedNode } from '../../../../workers/core/model/presentation/view.ts';
+import type { Search, SearchedNode } from '../../../../workers/core/model/presentation/process-view.ts';
 import { translate } from '../../../base/i18n/text.ts';
 import type { Layers } from '../../paint/layers.ts';
 import { drawFaces } from './faces.ts';

@@ -1,4 +1,4 @@
-import type { Search, TriedLink } from '../../../../workers/core/model/presentation/view.ts';
+import type { Search, TriedLink } from '../../../../workers/core/model/presentation/process-view.ts';
 import { translate } from '../../../base/i18n/text.ts';
 import { along, alongside, measureText } from '../../labels/forms.ts';
 import type { LabelForm, LayerLabels } from '../../labels/place.ts';

@@ -45,7 +45,7 @@ export type HuntOptions = SearchOptions & {
 };
 
 function faultsOf(text: string | undefined, protocols: Registry): readonly FaultKind[] {
-  if (text === undefined) return usualFaults(protocols.map(({ view }) => view));
+  if (text === undefined) return usualFaults(protocols.map(({ presenter }) => presenter));
   const named = text.split(',').map((part) => part.trim());
   const kinds = faultKinds.filter((kind) => named.includes(kind));
   const unknown = named.find((part) => !kinds.some((kind) => kind === part) && part !== 'none');

@@ -31,7 +31,7 @@ const lineOf = (value: unknown): Uint8Array => Buffer.from(`${JSON.stringify(val
 function viewOnTape({ process, view, state }: TapeEvent, registry: Registry): object | undefined {
   if (!view || state === undefined) return undefined;
   const entry = registry.find(({ protocol }) => protocol.name === process);
-  return { ...view, hearsay: view.gossip, ...entry?.view.tapeOnly?.(state) };
+  return { ...view, hearsay: view.gossip, ...entry?.presenter.tapeOnly?.(state) };
 }
 
 /** Every event as a line of JSON. */

@@ -34,7 +34,7 @@ export type AnswerFigure = {
   readonly sent?: string;
   /** How many running nodes have this role at the end. */
   readonly role?: string;
-  /** The sum of a number that the running nodes report (`View.numbers`), at the end. */
+  /** The sum of a number that the running nodes report (`ProcessView.numbers`), at the end. */
   readonly number?: string;
   /** Only the notes, messages or number of this node count. */
   readonly node?: NodeId;

@@ -4,7 +4,7 @@ import type { FaultKind } from '../fault.ts';
 import type { NoteKinds } from '../note.ts';
 import type { Json, JsonObject } from '../../util/json.ts';
 import type { Panel } from './panel.ts';
-import type { Version, View } from './view.ts';
+import type { Version, ProcessView } from './process-view.ts';
 import type { Members } from '../members.ts';
 
 /** The symbol drawn for a kind of message. Shape and hue identify the kind; a hollow symbol marks a reply. */
@@ -27,13 +27,13 @@ export type MessageMarks = {
   readonly attempt?: number;
 };
 
-/** How the page draws a kind of node. `View.glyph` selects the kind; the page knows no kind by name. */
+/** How the page draws a kind of node. `ProcessView.glyph` selects the kind; the page knows no kind by name. */
 export type NodeKind = {
   /** The translation key of this node kind's name. */
   readonly name: string;
   /**
    * The node's shape. A `tag` is as wide as its label. A `disc` is large, with room for a timer ring, a role and a log.
-   * A `box` shows requests in service and waiting (`View.line`). A `frame` holds queues (`View.queues`).
+   * A `box` shows requests in service and waiting (`ProcessView.line`). A `frame` holds queues (`ProcessView.queues`).
    */
   readonly outline: 'tag' | 'disc' | 'circle' | 'diamond' | 'box' | 'frame';
   /** Tells frames apart: a `cylinder` has a lid, and a `chip` has pins. */
@@ -82,7 +82,7 @@ export type Ask = {
    */
   readonly fields: readonly { readonly name: string; readonly kind: 'text' | 'node' }[];
   /** Whether to offer the request, given the displayed state of the process. */
-  offered(view: View): boolean;
+  offered(view: ProcessView): boolean;
   /**
    * Builds the request.
    * @param values the inputs by field name; an empty string for an empty field
@@ -96,7 +96,7 @@ export type Ask = {
  */
 export type Challenge = Task & { readonly id: string };
 
-/** How the page draws a protocol, as data and pure functions. `view.ts` in the protocol's folder exports this. */
+/** How the page draws a protocol, as data and pure functions. `appearance.ts` in the protocol's folder exports this. */
 export interface ProtocolAppearance<Message, Request = Json> {
   /**
    * The spelling of the protocol's name in all languages, if capitalising the name is not enough: `ZooKeeper`, `TCP`.
@@ -107,13 +107,13 @@ export interface ProtocolAppearance<Message, Request = Json> {
   /** The protocol only replays a packet capture, so its runs accept no interventions. */
   readonly recorded?: true;
   /**
-   * How to draw each of the protocol's kinds of node. A process selects its kind by returning the key as `View.glyph`.
+   * How to draw each of the protocol's kinds of node. A process selects its kind by returning the key as `ProcessView.glyph`.
    */
   readonly nodes?: { readonly [glyph: string]: NodeKind };
   /**
    * Reads the term from a process's displayed state. As in Raft, a term is a number that rises with each new leader.
    */
-  readonly termOf?: (view: View) => number | undefined;
+  readonly termOf?: (view: ProcessView) => number | undefined;
   /**
    * The translation key of the protocol's own word for a term, such as "view" or "epoch". The text has a `{term}`
    * placeholder.
@@ -166,11 +166,11 @@ export interface ProtocolAppearance<Message, Request = Json> {
   readonly opensAtCharts?: true;
   /** The real system or standard that the protocol follows, with its version: `Kafka 4.0`. */
   readonly models?: string | ((config: JsonObject) => string);
-  /** The protocol's processes report the state of a byte stream for drawing (`View.stream`), as TCP does. */
+  /** The protocol's processes report the state of a byte stream for drawing (`ProcessView.stream`), as TCP does. */
   readonly streams?: true;
   /**
    * The protocol depends on its disk, so the node's menu offers crashes that lose data. Implied for a process that
-   * displays a log (`View.strip`).
+   * displays a log (`ProcessView.strip`).
    */
   readonly remembers?: true;
   /**
@@ -193,7 +193,7 @@ export interface ProtocolAppearance<Message, Request = Json> {
    * Maps a message field, such as `term`, to a function that reads the receiver's own value of that field. The
    * inspector shows the two values side by side.
    */
-  readonly compares?: { readonly [field: string]: (receiver: View) => number | undefined };
+  readonly compares?: { readonly [field: string]: (receiver: ProcessView) => number | undefined };
   /**
    * Whether clients with this configuration wait for each answer before the next request (closed loop). If so, two runs
    * that are compared side by side cannot be given identical requests.
@@ -230,8 +230,8 @@ export const STORY_WEIGHT = 30;
  * A protocol's appearance, plus the functions that turn a process's state into what the page draws: a summary for the
  * diagram (`project`) and inspector panels. These functions run in the worker, so the page does not load their code.
  */
-export interface ProtocolView<State, Message, Request = Json> extends ProtocolAppearance<Message, Request> {
-  readonly project: (state: State) => View;
+export interface Presenter<State, Message, Request = Json> extends ProtocolAppearance<Message, Request> {
+  readonly project: (state: State) => ProcessView;
   /** The fields of `view` that the page no longer draws. Scripts read them, so `run --tape` still writes them. */
   readonly tapeOnly?: (state: State) => object;
   /** The name of the timer whose countdown is drawn as a ring around the node, if any. */
@@ -240,4 +240,4 @@ export interface ProtocolView<State, Message, Request = Json> extends ProtocolAp
 }
 
 export type AnyProtocolAppearance = ProtocolAppearance<Json>;
-export type AnyProtocolView = ProtocolView<Json, Json>;
+export type AnyPresenter = Presenter<Json, Json>;

@@ -7,7 +7,7 @@ import type { Panel } from './panel.ts';
 import type { Nanoseconds } from '../time.ts';
 import type { AccountReading } from '../work/reading.ts';
 import type { LinkId, NodeId } from '../topology.ts';
-import type { TextRef } from './view.ts';
+import type { TextRef } from './process-view.ts';
 import type { Diagram } from './diagram.ts';
 import type { MessageRow } from './messages.ts';
 

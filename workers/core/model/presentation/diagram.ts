@@ -3,7 +3,7 @@ import type { PacketId } from '../packet.ts';
 import type { Nanoseconds } from '../time.ts';
 import type { LinkId, NodeId } from '../topology.ts';
 import type { DelayParts } from './chart.ts';
-import type { TextRef } from './view.ts';
+import type { TextRef } from './process-view.ts';
 
 /** `role` is the key of a text such as "sender". */
 export type DiagramNode = { readonly node: NodeId; readonly role: string };

@@ -32,11 +32,11 @@ export type NotePattern = { readonly note: string; readonly slots?: { readonly [
 export type Fact =
   | { readonly kind: 'link'; readonly link: LinkId; readonly cut: boolean }
   | { readonly kind: 'node'; readonly node: NodeId; readonly up: boolean }
-  /** The node has this role (`View.role`). */
+  /** The node has this role (`ProcessView.role`). */
   | { readonly kind: 'role'; readonly role: string; readonly node?: NodeId }
   /** The number of running nodes with this role is within the bounds. */
   | ({ readonly kind: 'roles'; readonly role: string } & Bounds)
-  /** A number that the node reports under `name` (in `View.numbers`) is within the bounds. */
+  /** A number that the node reports under `name` (in `ProcessView.numbers`) is within the bounds. */
   | ({ readonly kind: 'number'; readonly name: string; readonly node?: NodeId } & Bounds)
   /** A message of this kind is in flight, on `link` if given. */
   | { readonly kind: 'underway'; readonly message: string; readonly link?: LinkId }

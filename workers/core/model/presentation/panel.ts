@@ -1,6 +1,6 @@
 import type { LinkId, NodeId } from '../topology.ts';
 import type { SearchSteps } from './search-steps.ts';
-import type { TextRef } from './view.ts';
+import type { TextRef } from './process-view.ts';
 
 /** A list of nodes with optional values, shown in one line: `HSTN 902, IPLS 548`. */
 export type NodeList = readonly { readonly node: NodeId; readonly value?: number }[];

@@ -4,7 +4,7 @@ import type { TapeEvent } from '../event.ts';
 import type { WorkReport } from '../headline.ts';
 import type { Fold, WorldView } from '../invariant.ts';
 import type { Nanoseconds } from '../time.ts';
-import type { TextRef } from './view.ts';
+import type { TextRef } from './process-view.ts';
 
 /**
  * The load on one component. `utilisation` is the mean over its running instances, `utilisationMax` that of the busiest

@@ -1,13 +1,13 @@
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { defineEntry } from '../../../core/model/protocol.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { withPoint, type Curve } from '../../../protocols/shared/charts/curves.ts';
 import { lineChart } from '../../../protocols/shared/charts/readings.ts';
 import { notesOf } from '../../../protocols/shared/folds/notes.ts';
 import { weather, weatherSettings, type Reading, type State } from './protocol.ts';
-import { weatherAppearance } from './view.ts';
+import { weatherAppearance } from './appearance.ts';
 
-const view: ProtocolView<State, Reading> = {
+const presenter: Presenter<State, Reading> = {
   ...weatherAppearance,
   project: ({ measures, degrees }) => ({
     glyph: measures ? 'thermometer' : 'display',
@@ -29,7 +29,7 @@ const degreesChart: ChartFold<readonly Curve[]> = {
 
 export const weatherDefinition = defineEntry({
   protocol: weather,
-  view,
+  presenter,
   settings: weatherSettings,
   invariants: [],
   metrics: [],

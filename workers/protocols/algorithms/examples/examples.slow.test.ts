@@ -57,7 +57,7 @@ const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
 
 describe.each(registry.filter(({ code }) => code).map((entry) => [entry.protocol.name, entry] as const))(
   '%s',
-  (name, { bugs, view }) => {
+  (name, { bugs, presenter }) => {
     test('keeps its invariants', () => {
       expect(seeds.flatMap((seed) => example(name, { seed }).violations)).toEqual([]);
     });
@@ -75,9 +75,9 @@ describe.each(registry.filter(({ code }) => code).map((entry) => [entry.protocol
       const { nodes } = family.scenarios.find(({ id }) => id === `algorithm-${name}`)!.topology;
       const run = example(name);
       const states = nodes.flatMap(({ id }) => run.state(id) ?? []);
-      const views = states.map((state) => view.project(state));
+      const views = states.map((state) => presenter.project(state));
       expect(views.some(({ table, arrows }) => table ?? arrows)).toBe(true);
-      expect(states.map((state) => sandboxed.view.project(state))).toEqual(views);
+      expect(states.map((state) => sandboxed.presenter.project(state))).toEqual(views);
     });
 
     test('runs alike as a text in the sandbox', async () => {

@@ -4,7 +4,7 @@ import type { ProtocolDefinition } from './interface.ts';
 
 function declare(picture: Partial<ProtocolDefinition>) {
   return builtinOf({ default: { name: 'drawn', start: () => ({}), receive: (_self, state) => state, ...picture } })
-    .view;
+    .presenter;
 }
 
 test('an arrow leads to one node, to several or to none', () => {
@@ -18,8 +18,8 @@ test('a vector has no headings, and a long one says that it goes on', () => {
 });
 
 test('a declared role has its colour', () => {
-  const view = declare({ role: () => 'tail', roles: { tail: 'teal' } });
-  expect(view.roles?.[view.project({}).role!]).toEqual({ look: 'solid', hue: 'teal' });
+  const presenter = declare({ role: () => 'tail', roles: { tail: 'teal' } });
+  expect(presenter.roles?.[presenter.project({}).role!]).toEqual({ look: 'solid', hue: 'teal' });
 });
 
 test('what cannot be drawn is said beside the node', () => {

@@ -1,10 +1,10 @@
 /** Draws a state with an algorithm's `label`, `role`, `arrows` and `table`. An error in these must not stop a run. */
-import type { TableColumn, View } from '../../../core/model/presentation/view.ts';
+import type { TableColumn, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { textOf } from './changes.ts';
 import type { Program } from './program.ts';
 import type { Shown } from './runner.ts';
-import { ownAppearance } from './view.ts';
+import { ownAppearance } from './appearance.ts';
 
 /** As many kinds of arrows as the stage has styles of lines. */
 const ARROW_KINDS_MAX = 3;
@@ -18,7 +18,7 @@ function shorten(text: string): string {
 }
 
 /** @returns null if the value is malformed */
-function readArrows(value: Json): View['arrows'] | null {
+function readArrows(value: Json): ProcessView['arrows'] | null {
   if (!isObject(value) || Object.keys(value).length > ARROW_KINDS_MAX) return null;
   const arrows = [];
   for (const [name, targets] of Object.entries(value)) {
@@ -41,7 +41,7 @@ function readTable(value: Json): readonly TableColumn[] | null {
 }
 
 /** If a function throws, or returns a value that cannot be drawn, the error is shown as the label. */
-export function drawState(program: Program, state: Json): View {
+export function drawState(program: Program, state: Json): ProcessView {
   const errors: string[] = [];
   const show = <Value>(what: Shown, read: (value: Json) => Value | null): Value | null => {
     const result = program.has.has(what) ? program.runner.show(what, state) : { value: null };

@@ -1,6 +1,6 @@
 /** Turns an algorithm that is written with the public interface into a full protocol entry, by filling in defaults. */
 import { packetHeadline } from '../../../core/model/headline.ts';
-import type { AnyProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { AnyPresenter } from '../../../core/model/presentation/appearance.ts';
 import { fieldsPanel, type Panel } from '../../../core/model/presentation/panel.ts';
 import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import type { Json } from '../../../core/util/json.ts';
@@ -12,7 +12,7 @@ import { drawState } from './drawing.ts';
 import { protocolOf } from './handlers.ts';
 import type { Program } from './program.ts';
 import { stepsOf } from './steps.ts';
-import { ownAppearance } from './view.ts';
+import { ownAppearance } from './appearance.ts';
 import { ownResult } from './result.ts';
 
 /** The family of all such algorithms. */
@@ -61,7 +61,7 @@ function textsIn(language: 'en' | 'zh', program: Program): { readonly [key: stri
 
 export function entryOf(program: Program): ProtocolEntry {
   const { name, settings, bugs, metrics } = program;
-  const view: AnyProtocolView = {
+  const presenter: AnyPresenter = {
     ...ownAppearance,
     spelling: name,
     roles: {
@@ -73,7 +73,7 @@ export function entryOf(program: Program): ProtocolEntry {
   };
   return {
     protocol: protocolOf(program),
-    view,
+    presenter,
     settings,
     invariants: invariantsOf(program),
     metrics: metricsOf(program),

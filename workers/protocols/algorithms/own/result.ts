@@ -1,10 +1,10 @@
 import type { ResultDescriber } from '../../../core/model/result.ts';
-import type { View } from '../../../core/model/presentation/view.ts';
+import type { ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { nodesInRole, describeHolder } from '../../shared/results.ts';
 
 const NOTHING = '–';
 
-function textOf({ says, table = [], arrows = [], role }: View): string {
+function textOf({ says, table = [], arrows = [], role }: ProcessView): string {
   const pointed = arrows.filter(({ to }) => to.length > 0).map(({ name, to }) => `${name} → ${to.join(', ')}`);
   const drawn = [says?.args?.['text'] ?? [], table.map(({ heading, value }) => `${heading} ${value}`), pointed].flat();
   return drawn.join('; ') || (role?.replace(/^own-/, '') ?? NOTHING);

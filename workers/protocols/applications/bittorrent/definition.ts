@@ -3,7 +3,7 @@ import { bittorrentHeadline } from './headline.ts';
 import { bittorrentBytes } from './bytes.ts';
 import { progressChart, uploadChart } from './charts.ts';
 import { bittorrentBugs, bittorrentInvariants, bittorrentMetrics } from './checks.ts';
-import { bittorrentView } from './panels.ts';
+import { bittorrentPresenter } from './panels.ts';
 import { bittorrent } from './protocol.ts';
 import { bittorrentRequests, bittorrentSettings } from './settings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
@@ -11,7 +11,7 @@ import { metricResult } from '../../shared/results.ts';
 
 export const bittorrentDefinition = defineEntry({
   protocol: bittorrent,
-  view: bittorrentView,
+  presenter: bittorrentPresenter,
   settings: bittorrentSettings,
   requests: bittorrentRequests,
   invariants: bittorrentInvariants,

@@ -1,9 +1,9 @@
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { QueueCell, View } from '../../../core/model/presentation/view.ts';
+import type { QueueCell, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import type { Message, State } from './state.ts';
 import { countOf, has } from './swarm.ts';
-import { bittorrentAppearance } from './view.ts';
+import { bittorrentAppearance } from './appearance.ts';
 import { tablePanel, column, numberColumn, nodeColumn } from '../../shared/tables.ts';
 
 /** The maximum number of pieces drawn per peer. */
@@ -18,7 +18,7 @@ function cellsOf({ pieces, damaged, links }: State): readonly QueueCell[] {
   }));
 }
 
-function project(state: State): View {
+function project(state: State): ProcessView {
   if (state.role === 'network') return { glyph: 'network', numbers: {} };
   const [have, pieces] = [countOf(state.pieces), state.pieces.length];
   const says = { key: 'bittorrent.says.have', args: { have: have - state.damaged.length, pieces } };
@@ -45,4 +45,4 @@ function panels({ role, links }: State): readonly Panel[] {
   ];
 }
 
-export const bittorrentView: ProtocolView<State, Message> = { ...bittorrentAppearance, project, panels };
+export const bittorrentPresenter: Presenter<State, Message> = { ...bittorrentAppearance, project, panels };

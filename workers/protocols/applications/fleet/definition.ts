@@ -3,14 +3,14 @@ import { fleetHeadline } from './headline.ts';
 import { fleetBytes } from './bytes.ts';
 import { alarmChart } from './charts.ts';
 import { fleetBugs, fleetInvariants, fleetMetrics } from './checks.ts';
-import { fleetView } from './panels.ts';
+import { fleetPresenter } from './panels.ts';
 import { fleet } from './protocol.ts';
 import { fleetSettings } from './settings.ts';
 import { metricResult } from '../../shared/results.ts';
 
 export const fleetDefinition = defineEntry({
   protocol: fleet,
-  view: fleetView,
+  presenter: fleetPresenter,
   settings: fleetSettings,
   invariants: fleetInvariants,
   metrics: fleetMetrics,

@@ -1,8 +1,8 @@
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { fieldsPanel, type Panel } from '../../../core/model/presentation/panel.ts';
-import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
+import type { Queue, QueueCell, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import type { GatewayState, LogState, Message, State } from './state.ts';
-import { fleetAppearance } from './view.ts';
+import { fleetAppearance } from './appearance.ts';
 import { tablePanel, numberColumn, nodeColumn } from '../../shared/tables.ts';
 
 /** The number of dots for a gateway's devices, and the readings per dot of its buffer. */
@@ -57,7 +57,7 @@ function logOf({ newest, from }: LogState): Queue {
   };
 }
 
-function project(state: State): View {
+function project(state: State): ProcessView {
   if (state.role === 'log') return { glyph: 'archive', queues: [logOf(state)], numbers: {} };
   return {
     glyph: 'gateway',
@@ -87,4 +87,4 @@ function panels(state: State): readonly Panel[] {
   ];
 }
 
-export const fleetView: ProtocolView<State, Message> = { ...fleetAppearance, project, panels };
+export const fleetPresenter: Presenter<State, Message> = { ...fleetAppearance, project, panels };

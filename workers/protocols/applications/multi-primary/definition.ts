@@ -3,14 +3,14 @@ import { multiPrimaryHeadline } from './headline.ts';
 import { multiPrimaryBytes } from './bytes.ts';
 import { divergenceChart } from './charts.ts';
 import { multiPrimaryBugs, multiPrimaryInvariants, multiPrimaryMetrics } from './checks.ts';
-import { multiPrimaryView } from './panels.ts';
+import { multiPrimaryPresenter } from './panels.ts';
 import { multiPrimary } from './protocol.ts';
 import { multiPrimarySettings } from './settings.ts';
 import { multiPrimaryResult } from './result.ts';
 
 export const multiPrimaryDefinition = defineEntry({
   protocol: multiPrimary,
-  view: multiPrimaryView,
+  presenter: multiPrimaryPresenter,
   settings: multiPrimarySettings,
   requests: { write: {} },
   invariants: multiPrimaryInvariants,

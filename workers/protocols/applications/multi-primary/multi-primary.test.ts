@@ -8,7 +8,7 @@ import { registry } from '../../registry.ts';
 import { run } from '../../../dev/testing/run.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { fastClock, twoPrimaries } from '../scenarios/multi-primary.ts';
-import { multiPrimaryView } from './panels.ts';
+import { multiPrimaryPresenter } from './panels.ts';
 import type { Config, State } from './state.ts';
 import { merged } from './versions.ts';
 
@@ -42,7 +42,7 @@ test('a database that restarts during the cut shows no item as replicated', () =
     happens('restart', 3.1 * SECOND, { kind: 'restart', node: 'east' }),
   ];
   const { kernel } = run({ ...twoPrimaries, interventions }, 3.2 * SECOND);
-  const { queues } = multiPrimaryView.project(kernel.worldView.state('east', 'multi-primary') as State);
+  const { queues } = multiPrimaryPresenter.project(kernel.worldView.state('east', 'multi-primary') as State);
   expect(new Set(queues![0]!.cells.map(({ state }) => state))).toEqual(new Set(['works']));
 });
 

@@ -1,10 +1,10 @@
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { fieldsPanel, type Panel } from '../../../core/model/presentation/panel.ts';
-import type { Queue, QueueCell, TextRef, View } from '../../../core/model/presentation/view.ts';
+import type { Queue, QueueCell, TextRef, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import type { Clock, Message, ServerState, State } from './state.ts';
 import { itemsOf } from './versions.ts';
-import { multiPrimaryAppearance } from './view.ts';
+import { multiPrimaryAppearance } from './appearance.ts';
 import { tablePanel, column, numberColumn, nodeColumn } from '../../shared/tables.ts';
 
 /** The maximum numbers of versions and items drawn. */
@@ -37,7 +37,7 @@ function rowsOf({ cart, others, gone, resolution }: ServerState): readonly Queue
     );
 }
 
-function project(state: State): View {
+function project(state: State): ProcessView {
   if (state.role === 'client') {
     const { asked, saved } = state;
     if (!asked || asked.item === '') return { glyph: 'shopper', numbers: { saved } };
@@ -79,4 +79,4 @@ function panels(state: State): readonly Panel[] {
   ];
 }
 
-export const multiPrimaryView: ProtocolView<State, Message> = { ...multiPrimaryAppearance, project, panels };
+export const multiPrimaryPresenter: Presenter<State, Message> = { ...multiPrimaryAppearance, project, panels };

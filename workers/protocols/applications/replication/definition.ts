@@ -3,7 +3,7 @@ import { replicationHeadline } from './headline.ts';
 import { replicationBytes } from './bytes.ts';
 import { lengthChart, logChart, readChart, writeChart } from './charts.ts';
 import { replicationBugs, replicationInvariants, replicationMetrics } from './checks.ts';
-import { replicationView } from './panels.ts';
+import { replicationPresenter } from './panels.ts';
 import { replication } from './protocol.ts';
 import { replicationRequests, replicationSettings } from './settings.ts';
 import { replicationResult } from './result.ts';
@@ -12,7 +12,7 @@ import { replicationConditions } from './conditions.ts';
 
 export const replicationDefinition = defineEntry({
   protocol: replication,
-  view: replicationView,
+  presenter: replicationPresenter,
   bytes: replicationBytes,
   settings: replicationSettings,
   requests: replicationRequests,

@@ -1,23 +1,23 @@
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { fieldsPanel, type Panel } from '../../../core/model/presentation/panel.ts';
-import type { View } from '../../../core/model/presentation/view.ts';
+import type { ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { slice } from '../../shared/layers/database-log.ts';
 import type { ClientState, Message, ServerState, State } from './state.ts';
-import { replicationAppearance } from './view.ts';
+import { replicationAppearance } from './appearance.ts';
 import { tablePanel, numberColumn, nodeColumn } from '../../shared/tables.ts';
 
 /** The number of log entries shown in the inspector. */
 const LISTED = 40;
 const STRIP_LENGTH = 8;
 
-function tapeOnly(state: State): Pick<View, 'strip'> {
+function tapeOnly(state: State): Pick<ProcessView, 'strip'> {
   if (state.role === 'monitor' || state.role === 'client') return {};
   const { log, applied } = state;
   const last = slice(log, Math.max(0, log.length - STRIP_LENGTH), STRIP_LENGTH);
   return { strip: { length: log.length, committed: applied, terms: last.map((entry) => entry.timeline) } };
 }
 
-function project(state: State): View {
+function project(state: State): ProcessView {
   if (state.role === 'monitor') {
     return {
       glyph: 'monitor',
@@ -87,4 +87,4 @@ function panels(state: State): readonly Panel[] {
   return [...(state.received.length === 0 ? [] : [receivedPanel(state)]), logPanel(state), rowsPanel(state)];
 }
 
-export const replicationView: ProtocolView<State, Message> = { ...replicationAppearance, project, tapeOnly, panels };
+export const replicationPresenter: Presenter<State, Message> = { ...replicationAppearance, project, tapeOnly, panels };

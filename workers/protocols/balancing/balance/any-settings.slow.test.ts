@@ -9,7 +9,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { frozen } from '../../../dev/testing/frozen.ts';
 import { registry } from '../../registry.ts';
 import { policies } from '../policies/policies.ts';
-import { balanceView } from './panels.ts';
+import { balancePresenter } from './panels.ts';
 import { programs } from './programs.ts';
 import type { State } from './state.ts';
 import { systemOf, violationsOf } from './testing/system.ts';
@@ -126,5 +126,5 @@ test.each(seeds)('seed %i', (seed) => {
   const states = nodes
     .map((node) => kernel.worldView.state(node, 'balance') as State | undefined)
     .filter((state) => state !== undefined);
-  for (const state of states) expect(balanceView.panels(state).length).toBeGreaterThan(0);
+  for (const state of states) expect(balancePresenter.panels(state).length).toBeGreaterThan(0);
 });

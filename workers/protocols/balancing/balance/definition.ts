@@ -4,7 +4,7 @@ import { balanceBytes } from './bytes.ts';
 import { balanceCharts } from './charts.ts';
 import { balanceBugs, balanceInvariants, balanceMetrics } from './checks.ts';
 import { balanceAtLoad } from './load.ts';
-import { balanceView } from './panels.ts';
+import { balancePresenter } from './panels.ts';
 import { balance } from './protocol.ts';
 import { balancePlacement } from './placement.ts';
 import { balanceRequests, balanceSettings } from './settings.ts';
@@ -17,7 +17,7 @@ import { balanceConditions } from './conditions.ts';
 
 export const balanceDefinition = defineEntry({
   protocol: balance,
-  view: balanceView,
+  presenter: balancePresenter,
   settings: balanceSettings,
   requests: balanceRequests,
   invariants: balanceInvariants,

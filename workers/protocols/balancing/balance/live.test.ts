@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { AddressedIntervention } from '../../../core/model/intervention.ts';
-import { balanceView } from './panels.ts';
+import { balancePresenter } from './panels.ts';
 import type { BalancerState, ServerState } from './state.ts';
 import { metricsOf, notesOfRun, runSystem, systemOf, type Noted } from './testing/system.ts';
 
@@ -79,7 +79,7 @@ describe('balancers', () => {
     const kernel = runSystem(system({}, 4), undefined, [
       set(100 * MILLISECOND, { draining: ['S2'], weights: [1, 1, 1, 0] }),
     ]);
-    const view = balanceView.project(kernel.worldView.state('LB', 'balance') as BalancerState);
+    const view = balancePresenter.project(kernel.worldView.state('LB', 'balance') as BalancerState);
     expect(view.choice!.out).toEqual([
       { node: 'S2', why: 'draining' },
       { node: 'S4', why: 'standby' },
@@ -151,7 +151,7 @@ test('a view shows a line as it stands: who waits since when, what is in service
   const state = kernel.worldView.state('S1', 'balance') as ServerState;
   expect(queuedJobs(state.waiting, state.discipline).length).toBe(3);
   const ms = (time: number): number => Math.round(time / MILLISECOND);
-  const { line } = balanceView.project(state);
+  const { line } = balancePresenter.project(state);
   expect(line).toMatchObject({ length: 3, workers: 1, rate: 20 });
   expect(line!.waiting.map(ms)).toEqual([12, 13, 14]);
   expect(line!.serving.map(({ from, until }) => [ms(from), ms(until)])).toEqual([[11, 61]]);
@@ -165,7 +165,7 @@ test('a server in slow start is shown with the weight that it had in the last ch
   }));
   const scenario = system({ policy: 'edf', requests: 0, slowStart: 4 * SECOND, healthInterval: 100 * MILLISECOND });
   const weightsAt = (horizon: number) =>
-    balanceView.project(
+    balancePresenter.project(
       runSystem({ ...scenario, horizon }, undefined, back).worldView.state('LB', 'balance') as BalancerState,
     ).choice!.weights;
   expect(weightsAt(4.2 * SECOND)).toEqual([

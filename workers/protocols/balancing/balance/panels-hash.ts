@@ -5,7 +5,7 @@
 import type { Json } from '../../../core/util/json.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Panel, PlacedKey } from '../../../core/model/presentation/panel.ts';
-import type { TextRef } from '../../../core/model/presentation/view.ts';
+import type { TextRef } from '../../../core/model/presentation/process-view.ts';
 import type { Members } from '../policies/members.ts';
 import type { Candidate, PolicyId, PolicySettings } from '../policies/policy.ts';
 import { policyOf } from '../policies/policies.ts';

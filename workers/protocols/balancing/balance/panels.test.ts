@@ -3,7 +3,7 @@ import { SECOND } from '../../../core/model/time.ts';
 import { at, run } from '../../../dev/testing/run.ts';
 import { builtinScenarios } from '../../registry.ts';
 import { emptyQueue } from '../../shared/requests/queue.ts';
-import { balanceView } from './panels.ts';
+import { balancePresenter } from './panels.ts';
 import type { BalancerState, Job, ServerState } from './state.ts';
 
 test.each([
@@ -11,14 +11,14 @@ test.each([
   ['a health check', { check: 3, client: '', request: 0, attempt: 0 }, ['balance.message.HealthCheck', null, null]],
 ])('the row of %s in a server’s queue', (_what, job, values) => {
   const serving: readonly { job: Partial<Job> }[] = [{ job }];
-  const [panel] = balanceView.panels({ role: 'server', waiting: emptyQueue<Job>(), serving } as ServerState);
+  const [panel] = balancePresenter.panels({ role: 'server', waiting: emptyQueue<Job>(), serving } as ServerState);
   expect(panel?.kind === 'table' && panel.rows[0]!.cells.slice(1, 4).map(({ value }) => value)).toEqual(values);
 });
 
 test('a balancer shows its own queue while it has one', () => {
   const scenario = builtinScenarios.find(({ id }) => id === 'balance-two-choices')!;
   const state = run(scenario, 0).kernel.worldView.state('LB', 'balance') as BalancerState;
-  const said = [0, 3].map((backlogged) => balanceView.project({ ...state, backlogged }).says);
+  const said = [0, 3].map((backlogged) => balancePresenter.project({ ...state, backlogged }).says);
   expect(said).toEqual([undefined, { key: 'balance.says.waiting', args: { waiting: 3 } }]);
 });
 

@@ -1,16 +1,16 @@
 /** The inspector's panels of a client, a balancer and a server. */
 import { queuedJobs } from '../../shared/requests/queue.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { fieldsPanel, type Cell, type Panel } from '../../../core/model/presentation/panel.ts';
-import type { LaneChoice, RequestQueue, View } from '../../../core/model/presentation/view.ts';
+import type { LaneChoice, RequestQueue, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { unweighted } from '../policies/policy.ts';
 import { isEjected } from './balancer/available.ts';
 import { hashPanels } from './panels-hash.ts';
 import { memoryFields } from './panels-memory.ts';
 import { requestsAtServer } from './server.ts';
 import type { BalancerState, ClientState, Known, Message, ServerState, State } from './state.ts';
-import { balanceAppearance } from './view.ts';
+import { balanceAppearance } from './appearance.ts';
 import { tablePanel, column, numberColumn, nodeColumn, highlightIf } from '../../shared/tables.ts';
 import { formatShare } from '../../../core/util/share.ts';
 
@@ -111,7 +111,7 @@ function weightsOf({ policy, servers, eased }: BalancerState): Pick<LaneChoice, 
   return weights.some(([, weight]) => weight !== weights[0]![1]) ? { weights } : {};
 }
 
-export function balancerView(state: BalancerState): View {
+export function balancerView(state: BalancerState): ProcessView {
   const waiting = state.waiting.size + state.backlogged;
   return {
     glyph: 'balancer',
@@ -130,7 +130,7 @@ export function balancerPanels(state: BalancerState): readonly Panel[] {
   return [...hashPanels(state), serversPanel(state), underwayPanel(state)];
 }
 
-export const balanceView: ProtocolView<State, Message> = {
+export const balancePresenter: Presenter<State, Message> = {
   ...balanceAppearance,
   project(state) {
     switch (state.role) {

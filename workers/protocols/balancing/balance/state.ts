@@ -7,7 +7,7 @@ import type { RESET } from '../../../core/model/packet.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { LaneChoice } from '../../../core/model/presentation/view.ts';
+import type { LaneChoice } from '../../../core/model/presentation/process-view.ts';
 import type { JobQueue } from '../../shared/requests/queue.ts';
 import type { Members } from '../policies/members.ts';
 import type { Candidate, PolicyId } from '../policies/policy.ts';

@@ -3,7 +3,7 @@ import type { ActivityRow, ChartFold } from '../../../core/model/presentation/ch
 import { joinNames } from '../../../core/util/names.ts';
 import { tableValues } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
-import type { TextRef } from '../../../core/model/presentation/view.ts';
+import type { TextRef } from '../../../core/model/presentation/process-view.ts';
 import type { Span } from '../../shared/charts/spans.ts';
 import { fold } from './delivery.ts';
 import { refusals, type Attempt, type Copy, type Ledger } from './ledger.ts';

@@ -6,7 +6,7 @@
  *     metrics, chart and check from `accounting(holdings)`
  *     invariants: [handledOnce({ source: 'MQTT 5.0, 4.3.3', promised: … }), nothingLost({ source: …, keeps: … }), …]
  *
- * and in its `view.ts`: `notes: { ...deliveryNotes, … }`. The texts are in this family's `text.*.ts`.
+ * and in its `appearance.ts`: `notes: { ...deliveryNotes, … }`. The texts are in this family's `text.*.ts`.
  */
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Fold, Invariant, Trigger, WorldView } from '../../../core/model/invariant.ts';

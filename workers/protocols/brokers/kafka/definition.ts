@@ -7,7 +7,7 @@ import { kafkaBugs } from './bugs.ts';
 import { assignedPartitions, kafkaLag, leaderless, logEnds, underReplicated } from './charts.ts';
 import { consumerLag, kafkaInvariants, lagOfGroup } from './checks.ts';
 import { kafkaHoldings } from './holdings.ts';
-import { kafkaView } from './panels.ts';
+import { kafkaPresenter } from './panels.ts';
 import { partitionRows } from './partitions.ts';
 import { kafka } from './protocol.ts';
 import { kafkaRequests, kafkaSettings } from './settings.ts';
@@ -22,7 +22,7 @@ const accounts = accounting(kafkaHoldings);
 export const kafkaDefinition = defineEntry({
   protocol: kafka,
   bytes: kafkaBytes,
-  view: kafkaView,
+  presenter: kafkaPresenter,
   settings: kafkaSettings,
   unsimulated: kafkaUnsimulated,
   requests: kafkaRequests,

@@ -6,7 +6,7 @@ import { at, notes, run } from '../../../dev/testing/run.ts';
 import { deadLeader } from '../scenarios/kafka/dead-leader.ts';
 import { exactlyOnce } from '../scenarios/kafka/exactly-once.ts';
 import { lagsIn } from './checks.ts';
-import { kafkaView } from './panels.ts';
+import { kafkaPresenter } from './panels.ts';
 import type { ClientState, State } from './state.ts';
 
 const done = run(deadLeader, 21 * SECOND);
@@ -14,7 +14,7 @@ const done = run(deadLeader, 21 * SECOND);
 test('a restarted broker is shown out of sync, whatever the old metadata that it begins with says', () => {
   const looks = [0, 20].map((seconds) => {
     const { kernel } = run(deadLeader, seconds * SECOND + 1);
-    return kafkaView.project(kernel.worldView.state('b1', 'kafka') as State).queues?.map(({ look }) => look);
+    return kafkaPresenter.project(kernel.worldView.state('b1', 'kafka') as State).queues?.map(({ look }) => look);
   });
   expect(looks).toEqual([['solid'], ['hatched']]);
 });
@@ -63,7 +63,7 @@ test.each([
   const scenario = builtinScenarios.find(({ id }) => id === wanted)!;
   const interventions = [...faults, ...scenario.interventions];
   const { worldView } = run({ ...scenario, interventions }, seconds * SECOND).kernel;
-  const views = ['b1', 'b2', 'b3'].map((node) => kafkaView.project(worldView.state(node, 'kafka') as State));
+  const views = ['b1', 'b2', 'b3'].map((node) => kafkaPresenter.project(worldView.state(node, 'kafka') as State));
   const led = views.flatMap(({ queues = [] }) => queues).filter(({ look }) => look === 'solid');
   const marks = views.flatMap(({ committed = [] }) => committed);
   const drawn = marks.map(({ log, offset }) => led.find(({ name }) => name === log)!.readable! - offset);

@@ -1,14 +1,14 @@
 /** A Kafka process's display, beside its node and in the inspector. */
 import { tableForEach, tableGet, tableKeys, tableEntries } from '../../../core/util/table.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
+import type { Queue, QueueCell, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { offsetKey, replicatedOffset } from './broker/offsets.ts';
 import { isRegistered, registrationOf } from './metadata.ts';
 import { isInternal, topicOf } from './topics.ts';
 import type { Message } from './messages.ts';
 import type { BrokerState, ClientState, ConsumerState, Partition, Replica, State, Taken } from './state.ts';
-import { kafkaAppearance } from './view.ts';
+import { kafkaAppearance } from './appearance.ts';
 import { tablePanel, column, numberColumn, nodeColumn, highlightIf } from '../../shared/tables.ts';
 
 /** The maximum numbers of cells per row, and of rows per table. */
@@ -98,7 +98,7 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
 }
 
 /** The committed offsets of the groups that this broker coordinates. Before a first commit, all is lag. */
-function committedAt(broker: BrokerState): NonNullable<View['committed']> {
+function committedAt(broker: BrokerState): NonNullable<ProcessView['committed']> {
   const { groups, metadata } = broker;
   const partitions = tableKeys(metadata.partitions);
   const nameOf = hasSeveralTopics(partitions) ? (partition: string) => partition : shortName;
@@ -198,7 +198,7 @@ function readingOf({ reading, uncommitted, polled, fetched }: ConsumerState): re
   });
 }
 
-function projectClient(state: ClientState): View {
+function projectClient(state: ClientState): ProcessView {
   const { produces, consumes } = state;
   if (!consumes) {
     return {
@@ -222,7 +222,7 @@ function projectClient(state: ClientState): View {
   return { glyph: 'consumer', numbers, queues: readingOf(consumes) };
 }
 
-function projectServer(state: BrokerState): View {
+function projectServer(state: BrokerState): ProcessView {
   const isActive = state.sessions.length > 0;
   const numbers = { controller: isActive ? 1 : 0 };
   if (registrationOf(state.metadata, state.id)) {
@@ -231,7 +231,7 @@ function projectServer(state: BrokerState): View {
   return { glyph: 'controller', numbers, says: { key: isActive ? 'kafka.says.active' : 'kafka.says.standby' } };
 }
 
-export const kafkaView: ProtocolView<State, Message> = {
+export const kafkaPresenter: Presenter<State, Message> = {
   ...kafkaAppearance,
   project: (state) => (state.role === 'broker' ? projectServer(state) : projectClient(state)),
   ring: (state) => (state.role !== 'broker' && state.consumes && state.consumes.polled.length > 0 ? 'handled' : null),

@@ -5,7 +5,7 @@ import { mqttUnsimulated } from './unsimulated.ts';
 import { mqttBytes } from './bytes.ts';
 import { deliveryWarnings, retainedDeliveries } from './charts.ts';
 import { mqttAccounting, mqttBugs, mqttInvariants } from './checks.ts';
-import { mqttView } from './panels.ts';
+import { mqttPresenter } from './panels.ts';
 import { mqtt } from './protocol.ts';
 import { mqttRequests, mqttSettings } from './settings.ts';
 import { mqttWarnings } from './warnings.ts';
@@ -25,7 +25,7 @@ function hasOwnMessages({ processes }: Scenario): boolean {
 export const mqttDefinition = defineEntry({
   protocol: mqtt,
   bytes: mqttBytes,
-  view: mqttView,
+  presenter: mqttPresenter,
   settings: mqttSettings,
   unsimulated: mqttUnsimulated,
   requests: mqttRequests,

@@ -1,10 +1,10 @@
 /** The display of an MQTT client, and of the broker. */
 import { tableFirstValues, tableValues, type Table } from '../../../core/util/table.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
+import type { Queue, QueueCell, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import type { BrokerState, ClientState, Content, Copy, Message, Sending, Session, State, Request } from './state.ts';
-import { mqttAppearance } from './view.ts';
+import { mqttAppearance } from './appearance.ts';
 import { tablePanel, column, numberColumn, nodeColumn, codeColumn, highlightIf } from '../../shared/tables.ts';
 
 /** The maximum number of rows in a list. */
@@ -34,7 +34,7 @@ function rowOf(name: string, sending: Sending, waiting: Table<Copy>): Queue {
   return { name, cells: cells.slice(0, CELLS_MAX).toReversed(), length: sending.flight.size + waiting.size };
 }
 
-function projectClient({ role, phase, line, sending, waiting, published, receiving }: ClientState): View {
+function projectClient({ role, phase, line, sending, waiting, published, receiving }: ClientState): ProcessView {
   const unfinished = sending.flight.size + waiting.size;
   const numbers = {
     published,
@@ -64,7 +64,7 @@ function retainedRow({ topic, number, text = String(number) }: Content): Queue {
   return { name: topic, cells, length: 1, says: { key: 'mqtt.says.retained' } };
 }
 
-function projectBroker({ sessions, retained }: BrokerState): View {
+function projectBroker({ sessions, retained }: BrokerState): ProcessView {
   const readers = tableValues(sessions).filter(({ subscriptions }) => subscriptions.length > 0);
   const sum = (count: (session: Session) => number): number =>
     readers.reduce((total, session) => total + count(session), 0);
@@ -133,7 +133,7 @@ function linePanel({ line, receiving }: ClientState): Panel {
   ]);
 }
 
-export const mqttView: ProtocolView<State, Message, Request> = {
+export const mqttPresenter: Presenter<State, Message, Request> = {
   ...mqttAppearance,
   project: (state) => (state.role === 'broker' ? projectBroker(state) : projectClient(state)),
   ring: (state) => (state.role === 'consumer' && state.line.length > 0 ? 'handled' : null),

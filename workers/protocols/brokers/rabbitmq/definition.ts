@@ -6,7 +6,7 @@ import { rabbitmqUnsimulated } from './unsimulated.ts';
 import { rabbitmqBytes } from './bytes.ts';
 import { rabbitmqBugs, rabbitmqInvariants } from './checks.ts';
 import { rabbitmqHoldings } from './holdings.ts';
-import { rabbitmqView } from './panels.ts';
+import { rabbitmqPresenter } from './panels.ts';
 import { hasNoConsumer } from './unread.ts';
 import { rabbitmq } from './protocol.ts';
 import { rabbitmqRequests, rabbitmqSettings } from './settings.ts';
@@ -28,7 +28,7 @@ function queueLength(states: readonly State[], { consume: [name = ''] }: Config)
 export const rabbitmqDefinition = defineEntry({
   protocol: rabbitmq,
   bytes: rabbitmqBytes,
-  view: rabbitmqView,
+  presenter: rabbitmqPresenter,
   settings: rabbitmqSettings,
   unsimulated: rabbitmqUnsimulated,
   requests: rabbitmqRequests,

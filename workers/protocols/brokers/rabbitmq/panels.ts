@@ -1,10 +1,10 @@
 /** The display of a RabbitMQ broker with its queues, and of its clients. */
 import { tableChunks, tableForEach, tableGet, tableValues, tableFirstValues } from '../../../core/util/table.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { fieldsPanel, type Panel } from '../../../core/model/presentation/panel.ts';
-import type { Queue as Row, QueueCell } from '../../../core/model/presentation/view.ts';
+import type { Queue as Row, QueueCell } from '../../../core/model/presentation/process-view.ts';
 import type { BrokerState, ClientState, Item, Message, Queue, State } from './state.ts';
-import { rabbitmqAppearance } from './view.ts';
+import { rabbitmqAppearance } from './appearance.ts';
 import { tablePanel, column, numberColumn, nodeColumn, codeColumn } from '../../shared/tables.ts';
 
 /** The maximum numbers of cells drawn per queue, and of messages listed. */
@@ -145,7 +145,7 @@ function clientPanel({ part, number, unconfirmed, unsent, handled, line }: Clien
   return fieldsPanel('client', 'rabbitmq.panel.client', fields);
 }
 
-export const rabbitmqView: ProtocolView<State, Message> = {
+export const rabbitmqPresenter: Presenter<State, Message> = {
   ...rabbitmqAppearance,
   project(state) {
     if (state.role === 'broker') {

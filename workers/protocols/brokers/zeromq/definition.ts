@@ -3,7 +3,7 @@ import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { zeromqUnsimulated } from './unsimulated.ts';
 import { zeromqBytes } from './bytes.ts';
 import { zeromqAccounting, zeromqBugs, zeromqInvariants, zeromqMetrics } from './checks.ts';
-import { zeromqView } from './panels.ts';
+import { zeromqPresenter } from './panels.ts';
 import { zeromq } from './protocol.ts';
 import { zeromqQueues } from './queues.ts';
 import { zeromqRequests, zeromqSettings } from './settings.ts';
@@ -13,7 +13,7 @@ import { overTcp } from '../../shared/layers/lower-layers.ts';
 export const zeromqDefinition = defineEntry({
   protocol: zeromq,
   bytes: zeromqBytes,
-  view: zeromqView,
+  presenter: zeromqPresenter,
   settings: zeromqSettings,
   unsimulated: zeromqUnsimulated,
   requests: zeromqRequests,

@@ -1,10 +1,10 @@
 /** The display of a socket: its queue for each peer, and its unread messages. */
 import { tableFirstValues } from '../../../core/util/table.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
+import type { Queue, QueueCell, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import type { Message, Pipe, State } from './state.ts';
-import { zeromqAppearance } from './view.ts';
+import { zeromqAppearance } from './appearance.ts';
 import { tablePanel, column, numberColumn, nodeColumn, codeColumn, highlightIf } from '../../shared/tables.ts';
 
 const CELLS_MAX = 32;
@@ -26,7 +26,7 @@ function rowOf({ peer, queue, isOpen }: Pipe, state: State): Queue {
   };
 }
 
-function saysOf({ awaits, blocked }: State): Pick<View, 'says'> {
+function saysOf({ awaits, blocked }: State): Pick<ProcessView, 'says'> {
   if (awaits) {
     const args = { number: awaits.number, from: awaits.from, count: blocked.length };
     return { says: { key: blocked.length > 0 ? 'zeromq.says.stuck' : 'zeromq.says.awaits', args } };
@@ -55,7 +55,7 @@ function linePanel({ line }: State): Panel {
   ]);
 }
 
-export const zeromqView: ProtocolView<State, Message> = {
+export const zeromqPresenter: Presenter<State, Message> = {
   ...zeromqAppearance,
   project(state) {
     const { role, pipes, line, made, answered, blocked } = state;

@@ -5,7 +5,7 @@ import type { NoteKeyOf } from '../../../core/model/note.ts';
 import type { ActivityRow, ChartFold, Track } from '../../../core/model/presentation/chart.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import type { TextRef } from '../../../core/model/presentation/view.ts';
+import type { TextRef } from '../../../core/model/presentation/process-view.ts';
 import { diskLostBy, stateOf } from '../../shared/folds/access.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
 import {

@@ -9,7 +9,7 @@ import { metric, notes, run, violations, type Run } from '../../../dev/testing/r
 import { happens } from '../../shared/scenarios/builder.ts';
 import { count } from '../scenarios/count.ts';
 import { blocked, refused, split, threePhase, twoPhase } from '../scenarios/two-phase.ts';
-import { commitView } from './panels.ts';
+import { commitPresenter } from './panels.ts';
 import type { State } from './state.ts';
 
 const toEnd = (scenario: Scenario): Run => run(scenario, scenario.horizon);
@@ -177,7 +177,7 @@ test('a coordinator that times out while it writes its decision does not claim t
 test('a missing reply to the pre-commit is not shown as a missing vote', () => {
   const done = toEnd({ ...split, interventions: [happens('crash', 56 * MILLISECOND, { kind: 'crash', node: 'R3' })] });
   expect(notes(done, 'commit.commit').map(({ args }) => args)).toMatchObject([{ form: 'timeout', heard: 2 }]);
-  expect(commitView.panels(done.kernel.worldView.state('TM', 'commit') as State)).toMatchObject([
+  expect(commitPresenter.panels(done.kernel.worldView.state('TM', 'commit') as State)).toMatchObject([
     { title: { key: 'commit.panel.answered' } },
   ]);
 });

@@ -3,7 +3,7 @@ import { commitBytes } from './bytes.ts';
 import { commitBugs } from './bugs.ts';
 import { blockingChart, phaseChart } from './charts.ts';
 import { commitInvariants, commitMetrics } from './checks.ts';
-import { commitView } from './panels.ts';
+import { commitPresenter } from './panels.ts';
 import { commitHeadline } from './headline.ts';
 import { commit } from './protocol.ts';
 import { commitPlacement } from './placement.ts';
@@ -12,7 +12,7 @@ import { commitResult } from './result.ts';
 
 export const commitDefinition = defineEntry({
   protocol: commit,
-  view: commitView,
+  presenter: commitPresenter,
   settings: commitSettings,
   requests: commitRequests,
   invariants: commitInvariants,

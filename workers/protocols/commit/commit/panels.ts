@@ -1,9 +1,9 @@
 /** What the page shows of a process: beside its node, and in the inspector. */
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { fieldsPanel, type Panel } from '../../../core/model/presentation/panel.ts';
-import type { View } from '../../../core/model/presentation/view.ts';
+import type { ProcessView } from '../../../core/model/presentation/process-view.ts';
 import type { ManagerState, Message, State } from './state.ts';
-import { commitAppearance } from './view.ts';
+import { commitAppearance } from './appearance.ts';
 import { tablePanel, nodeColumn } from '../../shared/tables.ts';
 
 /** One of the `roles` of the protocol's appearance. */
@@ -11,7 +11,7 @@ export function roleOf(state: State): string {
   return state.role === 'manager' && state.blocked ? 'blocked' : state.phase;
 }
 
-function project(state: State): View {
+function project(state: State): ProcessView {
   const isBackup = state.role === 'manager' && state.termination !== null && state.termination.step !== 'electing';
   // The role of a prepared manager already says its vote.
   const vote = state.role === 'manager' && roleOf(state) !== 'prepared' ? state.vote : undefined;
@@ -53,7 +53,7 @@ function answersPanel(state: State): Panel | null {
   ]);
 }
 
-export const commitView: ProtocolView<State, Message> = {
+export const commitPresenter: Presenter<State, Message> = {
   ...commitAppearance,
   project,
   ring: ({ role, phase }) =>

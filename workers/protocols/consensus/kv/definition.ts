@@ -2,14 +2,14 @@ import { defineEntry } from '../../../core/model/protocol.ts';
 import { kvHeadline } from './headline.ts';
 import { kvBytes } from './bytes.ts';
 import { kvInvariants, kvMetrics } from './checks.ts';
-import { kvView } from './panels.ts';
+import { kvPresenter } from './panels.ts';
 import { kv } from './protocol.ts';
 import { kvRequests, kvSettings } from './settings.ts';
 import { kvWarnings } from './warnings.ts';
 
 export const kvDefinition = defineEntry({
   protocol: kv,
-  view: kvView,
+  presenter: kvPresenter,
   settings: kvSettings,
   requests: kvRequests,
   invariants: kvInvariants,

@@ -4,7 +4,7 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
 import { at, metric, notes, run, violations } from '../../../dev/testing/run.ts';
-import { kvView } from './panels.ts';
+import { kvPresenter } from './panels.ts';
 import { kv } from './protocol.ts';
 import type { Operation, State } from './state.ts';
 
@@ -31,7 +31,7 @@ describe('raft-retry: an answer is lost, and the client asks again (dissertation
 
 test('a client’s inspector says of a compare-and-set that it did not match', () => {
   const scenario = applySettings(named('raft-retry'), { set: { sessions: false } }, registry);
-  const [operations] = kvView.panels(run(scenario, scenario.horizon).kernel.worldView.state('C1', 'kv') as State);
+  const [operations] = kvPresenter.panels(run(scenario, scenario.horizon).kernel.worldView.state('C1', 'kv') as State);
   expect(operations).toMatchObject({
     rows: [
       { cells: [{}, { value: 'x: 1 → 2' }, { value: 'kv.outcome.mismatch' }, {}, {}] },

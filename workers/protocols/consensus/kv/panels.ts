@@ -1,11 +1,11 @@
 /** What the page shows of the store on a server, and of a client. */
 import { tableValues, tableEntries } from '../../../core/util/table.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { fieldsPanel, type Cell, type Panel } from '../../../core/model/presentation/panel.ts';
 import type { ClientState, Message, Past, ServerState, State } from './state.ts';
 import { operationText } from './store.ts';
-import { kvAppearance } from './view.ts';
+import { kvAppearance } from './appearance.ts';
 import { tablePanel, column, numberColumn, nodeColumn, codeColumn, highlightIf } from '../../shared/tables.ts';
 
 function valuesPanel({ values, lastApplied }: ServerState): Panel {
@@ -64,7 +64,7 @@ function sessionPanel({ clientId, server, requests }: ClientState): Panel {
   ]);
 }
 
-export const kvView: ProtocolView<State, Message> = {
+export const kvPresenter: Presenter<State, Message> = {
   ...kvAppearance,
   project(state) {
     if (state.role === 'relay') return { glyph: 'disc', numbers: {} };

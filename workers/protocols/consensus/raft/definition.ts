@@ -4,7 +4,7 @@ import { measureLog } from '../../shared/folds/log-headline.ts';
 import { raftBytes } from './bytes.ts';
 import { raftCharts, raftElection } from './charts.ts';
 import { raftBugs, raftInvariants, raftMetrics } from './checks.ts';
-import { raftView } from './panels.ts';
+import { raftPresenter } from './panels.ts';
 import { raft } from './protocol.ts';
 import { raftPlacement } from './placement.ts';
 import { raftRequests, raftSettings } from './settings.ts';
@@ -15,7 +15,7 @@ import { raftConditions } from './conditions.ts';
 export const raftDefinition = defineEntry({
   protocol: raft,
   startsSlowly: true,
-  view: raftView,
+  presenter: raftPresenter,
   settings: raftSettings,
   requests: raftRequests,
   invariants: raftInvariants,

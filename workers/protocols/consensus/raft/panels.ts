@@ -1,13 +1,13 @@
 /** What the page shows of a Raft server: beside its node, and in the inspector. */
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { fieldsPanel, type Panel, type Field } from '../../../core/model/presentation/panel.ts';
-import type { Strip, TextRef, View } from '../../../core/model/presentation/view.ts';
+import type { Strip, TextRef, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { commandLabel } from './command.ts';
 import { entryAt, type Log } from './log.ts';
 import { isQuorum, votesOf } from './membership/quorum.ts';
 import type { Message, Progress, State } from './state.ts';
-import { raftAppearance } from './view.ts';
+import { raftAppearance } from './appearance.ts';
 import { tablePanel, column, numberColumn, nodeColumn } from '../../shared/tables.ts';
 
 /** The maximum number of log entries that the inspector lists. */
@@ -68,7 +68,7 @@ function hearsMajority({ progress, round, rounds, reads, configuration, leaderId
   );
 }
 
-function project(state: State): View {
+function project(state: State): ProcessView {
   const { currentTerm, commitIndex, lastApplied, log, role, configuration } = state;
   const says = saysOf(state);
   const lastWrite = lastWriteOf(state);
@@ -173,7 +173,7 @@ function votesPanel({ votes, configuration: { voters, votersOld } }: State): Pan
   ]);
 }
 
-export const raftView: ProtocolView<State, Message> = {
+export const raftPresenter: Presenter<State, Message> = {
   ...raftAppearance,
   project,
   tapeOnly: ({ currentTerm }) => ({ badge: `T${currentTerm}` }),

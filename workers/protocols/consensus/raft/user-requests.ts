@@ -1,10 +1,10 @@
 /** The requests that a user can send to a server from the inspector. */
 import type { Json } from '../../../core/util/json.ts';
 import type { Ask } from '../../../core/model/presentation/appearance.ts';
-import type { View } from '../../../core/model/presentation/view.ts';
+import type { ProcessView } from '../../../core/model/presentation/process-view.ts';
 import type { Request } from './state.ts';
 
-const isLeader = ({ role }: View): boolean => role === 'leader';
+const isLeader = ({ role }: ProcessView): boolean => role === 'leader';
 const server = { name: 'server', kind: 'node' } as const;
 
 function defineAsk(

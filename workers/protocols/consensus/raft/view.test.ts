@@ -7,14 +7,14 @@ import { jsonSize } from '../../shared/packets/json-size.ts';
 import { consensusScenarios } from '../scenarios.ts';
 import { command as commandEntry, Lone } from './testing/lone.ts';
 import { commandLabel, commandText } from './command.ts';
-import { raftView } from './panels.ts';
+import { raftPresenter } from './panels.ts';
 import { raftMessageSize } from './size.ts';
 import type { Message } from './state.ts';
 import { texts } from './text.en.ts';
 
 const known: { readonly [key: string]: string } = texts;
 const panel = (server: Lone, id: string): Panel | undefined =>
-  raftView.panels(server.state).find((candidate) => candidate.id === id);
+  raftPresenter.panels(server.state).find((candidate) => candidate.id === id);
 const rows = (found: Panel | undefined): unknown =>
   found?.kind === 'table' ? found.rows.map(({ cells }) => cells.map(({ value }) => value)) : null;
 
@@ -22,25 +22,25 @@ describe('beside the node', () => {
   test('a follower: term, role, log strip, and its election timer as a ring', () => {
     const server = new Lone({ terms: [1, 1, 2, 2, 2, 3, 3, 3, 3, 4] });
     server.appendEntries('S2', { prevLogIndex: 10, prevLogTerm: 4, leaderCommit: 9 });
-    expect(raftView.project(server.state)).toEqual({
+    expect(raftPresenter.project(server.state)).toEqual({
       glyph: 'disc',
       role: 'follower',
       strip: { length: 10, committed: 9, terms: [2, 2, 2, 3, 3, 3, 3, 4] },
       voters: ['S1', 'S2', 'S3', 'S4', 'S5'],
       numbers: { currentTerm: 4, commitIndex: 9, lastApplied: 9, lastIndex: 10 },
     });
-    expect(raftView.ring?.(server.state)).toBe('election');
+    expect(raftPresenter.ring?.(server.state)).toBe('election');
   });
 
   test('a candidate says how many votes it has of those it needs', () => {
     const server = new Lone({ currentTerm: 1 });
     server.expire('election');
-    expect(raftView.project(server.state).says).toEqual({
+    expect(raftPresenter.project(server.state).says).toEqual({
       key: 'raft.says.votes',
       args: { count: 1, majority: 3, servers: 5 },
     });
     server.vote('S3');
-    expect(raftView.project(server.state).says).toEqual({
+    expect(raftPresenter.project(server.state).says).toEqual({
       key: 'raft.says.votes',
       args: { count: 2, majority: 3, servers: 5 },
     });
@@ -48,20 +48,20 @@ describe('beside the node', () => {
 
   test('a leader has no ring, and says so when no majority has answered three rounds of heartbeats', () => {
     const server = new Lone({ currentTerm: 1 }).elect();
-    expect(raftView.ring?.(server.state)).toBeNull();
+    expect(raftPresenter.ring?.(server.state)).toBeNull();
     for (let round = 1; round <= 4; round++) {
       server.reply('S2', { round });
       server.expire('heartbeat');
     }
-    expect(raftView.project(server.state).says).toEqual({ key: 'raft.says.alone' });
+    expect(raftPresenter.project(server.state).says).toEqual({ key: 'raft.says.alone' });
     server.reply('S3', { round: 5 });
-    expect(raftView.project(server.state).says).toBeUndefined();
+    expect(raftPresenter.project(server.state).says).toBeUndefined();
   });
 
   test('a write is shown only at a leader that has appended it', () => {
     const lastWriteAt = (server: Lone): string | undefined => {
       server.request({ kind: 'propose', data: 'x ← 1' });
-      return raftView.project(server.state).lastWrite;
+      return raftPresenter.project(server.state).lastWrite;
     };
     expect([new Lone().elect(), new Lone()].map(lastWriteAt)).toEqual(['x ← 1', undefined]);
   });
@@ -70,18 +70,18 @@ describe('beside the node', () => {
     const server = new Lone({}, { noOp: true }).elect();
     for (const follower of ['S2', 'S3']) server.reply(follower, { matchIndex: 1, round: 1 });
     for (const ref of 'abcde') server.request({ kind: 'read', ref });
-    expect(raftView.project(server.state).says).toBeUndefined();
+    expect(raftPresenter.project(server.state).says).toBeUndefined();
     for (let beat = 0; beat < 3; beat++) server.expire('heartbeat');
-    expect(raftView.project(server.state).says).toEqual({ key: 'raft.says.alone' });
+    expect(raftPresenter.project(server.state).says).toEqual({ key: 'raft.says.alone' });
   });
 
   test('what a snapshot replaces is not counted as entries, and still gives the last term', () => {
     const server = new Lone({ terms: [1, 2] });
     server.appendEntries('S2', { prevLogIndex: 2, prevLogTerm: 2, leaderCommit: 2 });
     server.request({ kind: 'snapshot', index: 2, data: 'x' });
-    const view = raftView.project(server.state);
+    const view = raftPresenter.project(server.state);
     expect(view.strip).toEqual({ length: 2, committed: 2, terms: [], snapshot: { index: 2, term: 2 } });
-    expect(raftView.compares?.['lastLogTerm']?.(view)).toBe(2);
+    expect(raftPresenter.compares?.['lastLogTerm']?.(view)).toBe(2);
     expect(panel(server, 'log')?.aside?.args).toEqual({ entries: 0 });
   });
 });
@@ -165,7 +165,7 @@ describe('in the inspector', () => {
   test('titles and columns are texts', () => {
     const servers = [new Lone({ terms: [1] }).elect(), new Lone({ terms: [1] })];
     servers[1]!.expire('election');
-    const panels = servers.flatMap(({ state }) => raftView.panels(state));
+    const panels = servers.flatMap(({ state }) => raftPresenter.panels(state));
     const keys = panels.flatMap((found) => [
       found.title.key,
       ...(found.aside ? [found.aside.key] : []),
@@ -197,13 +197,13 @@ describe('messages', () => {
   };
 
   test('entries are bars, a heartbeat is small, a refusal is struck', () => {
-    expect(raftView.marks?.({ ...append, entries: [commandEntry(1), commandEntry(1)] })).toEqual({ entries: 2 });
-    expect(raftView.marks?.(append)).toEqual({ small: true });
-    expect(raftView.marks?.({ kind: 'RequestVoteReply', term: 1, voteGranted: false, preVote: false })).toEqual({
+    expect(raftPresenter.marks?.({ ...append, entries: [commandEntry(1), commandEntry(1)] })).toEqual({ entries: 2 });
+    expect(raftPresenter.marks?.(append)).toEqual({ small: true });
+    expect(raftPresenter.marks?.({ kind: 'RequestVoteReply', term: 1, voteGranted: false, preVote: false })).toEqual({
       refused: true,
     });
-    expect(raftView.marks?.({ kind: 'RequestVoteReply', term: 1, voteGranted: true, preVote: false })).toEqual({});
-    expect(raftView.marks?.(vote)).toEqual({});
+    expect(raftPresenter.marks?.({ kind: 'RequestVoteReply', term: 1, voteGranted: true, preVote: false })).toEqual({});
+    expect(raftPresenter.marks?.(vote)).toEqual({});
   });
 
   test('RequestVote has 26 bytes; an entry adds 6 and the length of its JSON in UTF-8', () => {
@@ -263,7 +263,7 @@ describe('every note has the slots that are declared, and no others', () => {
     );
     expect(written.length).toBeGreaterThan(10);
     for (const { key, args } of written) {
-      const { slots, forms } = raftView.notes[key]!;
+      const { slots, forms } = raftPresenter.notes[key]!;
       const { form, ...filled } = args;
       expect([key, ...slots, ...(typeof form === 'string' ? forms![form]! : [])].sort()).toEqual(
         [key, ...Object.keys(filled)].sort(),

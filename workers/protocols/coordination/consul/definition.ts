@@ -3,7 +3,7 @@ import { consulBytes } from './bytes.ts';
 import { answerChart, lockChart } from './charts.ts';
 import { consulBugs, consulInvariants, consulMetrics } from './checks.ts';
 import { consulHeadline } from './headline.ts';
-import { consulView } from './panels.ts';
+import { consulPresenter } from './panels.ts';
 import { consul } from './protocol.ts';
 import { registryRows } from './registry.ts';
 import { consulRequests, consulSettings, consulUnsimulated } from './settings.ts';
@@ -14,7 +14,7 @@ import { consulResult } from './result.ts';
 export const consulDefinition = defineEntry({
   protocol: consul,
   bytes: consulBytes,
-  view: consulView,
+  presenter: consulPresenter,
   settings: consulSettings,
   unsimulated: consulUnsimulated,
   warnings: consulWarnings,

@@ -1,11 +1,11 @@
 /** What the page shows of a server, a reader and an instance. */
 import { tableForEach, tableGet, tableKeys, tableEntries } from '../../../core/util/table.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
+import type { Queue, QueueCell, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import type { AgentState, Found, Message, ServerState, State, Request } from './state.ts';
 import { usable } from './store.ts';
-import { consulAppearance } from './view.ts';
+import { consulAppearance } from './appearance.ts';
 import { tablePanel, column, numberColumn, nodeColumn, codeColumn } from '../../shared/tables.ts';
 
 /** The maximum number of rows of a list in the inspector, and of cells drawn on the stage. */
@@ -44,7 +44,7 @@ function foundRow({ mode, status, nodes }: Found): Queue {
   };
 }
 
-function project(state: State): View {
+function project(state: State): ProcessView {
   if (state.role === 'server') {
     return {
       glyph: 'server',
@@ -91,7 +91,7 @@ function foundPanel({ found }: AgentState): Panel {
   ]);
 }
 
-export const consulView: ProtocolView<State, Message, Request> = {
+export const consulPresenter: Presenter<State, Message, Request> = {
   ...consulAppearance,
   project,
   panels(state) {

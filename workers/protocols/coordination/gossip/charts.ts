@@ -5,7 +5,7 @@
 import { isNote } from '../../../core/model/note.ts';
 import type { ChartFold, Timed, Track } from '../../../core/model/presentation/chart.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
-import type { TextRef } from '../../../core/model/presentation/view.ts';
+import type { TextRef } from '../../../core/model/presentation/process-view.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { noCharts, lineChart } from '../../shared/charts/readings.ts';
 import { configOf } from '../../shared/folds/access.ts';

@@ -2,7 +2,7 @@ import { defineEntry } from '../../../core/model/protocol.ts';
 import { gossipBytes } from './bytes.ts';
 import { accusationChart, patienceChart, rumourCharts } from './charts.ts';
 import { gossipBugs, gossipInvariants, declaredDead } from './checks.ts';
-import { gossipView } from './panels.ts';
+import { gossipPresenter } from './panels.ts';
 import { gossipProtocol } from './protocol.ts';
 import { gossipRequests, gossipSettings } from './settings.ts';
 import { gossipWarnings } from './warnings.ts';
@@ -11,7 +11,7 @@ import { gossipResult } from './result.ts';
 export const gossipDefinition = defineEntry({
   protocol: gossipProtocol,
   bytes: gossipBytes,
-  view: gossipView,
+  presenter: gossipPresenter,
   settings: gossipSettings,
   warnings: gossipWarnings,
   requests: gossipRequests,

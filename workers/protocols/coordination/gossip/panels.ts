@@ -1,12 +1,12 @@
 /** What the page shows of a member: its view of the other members. */
 import { tableForEach, tableGet, tableEntries } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { Version, View } from '../../../core/model/presentation/view.ts';
+import type { Version, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import type { Message, Standing, State, Request } from './state.ts';
 import { versionIn } from './versions.ts';
-import { gossipAppearance } from './view.ts';
+import { gossipAppearance } from './appearance.ts';
 import { tablePanel, numberColumn, nodeColumn, codeColumn, highlightIf } from '../../shared/tables.ts';
 
 /** The maximum number of rows of a list in the inspector. */
@@ -26,7 +26,7 @@ function listVersions({ news, members }: State): readonly Version[] {
   return [...fromStart, ...news.map(({ item, version }) => [item, version] as const)].slice(-KNOWN_MAX);
 }
 
-function project(state: State): View {
+function project(state: State): ProcessView {
   const { id, phase, news, health, queue, members } = state;
   const found: { readonly [standing in Exclude<Standing, 'alive'>]: NodeId[] } = { suspect: [], dead: [], left: [] };
   tableForEach(members, ({ standing }, node) => {
@@ -78,7 +78,7 @@ function rumoursPanel({ queue, news }: State): Panel {
   ]);
 }
 
-export const gossipView: ProtocolView<State, Message, Request> = {
+export const gossipPresenter: Presenter<State, Message, Request> = {
   ...gossipAppearance,
   project,
   panels: (state) => [membersPanel(state), rumoursPanel(state)],

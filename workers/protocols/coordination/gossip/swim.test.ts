@@ -5,7 +5,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { at, notes, received, run, type Run } from '../../../dev/testing/run.ts';
 import { leaveOrDie } from '../scenarios/leave-or-die.ts';
-import { gossipView } from './panels.ts';
+import { gossipPresenter } from './panels.ts';
 import type { State } from './state.ts';
 import { cluster } from './testing/cluster.ts';
 import { exchangeInterval, expectedShare, retransmitLimit, shortened, suspicionTimeout } from './timing.ts';
@@ -148,7 +148,7 @@ test('that a member is about to leave is a rumour, which the others have yet to 
   const versionsAt = (time: number) => {
     const { worldView } = run(leaveOrDie, time).kernel;
     return ['m2', 'm1'].map((node) =>
-      new Map(gossipView.project(worldView.state(node, 'gossip') as State).knows).get('m2')!,
+      new Map(gossipPresenter.project(worldView.state(node, 'gossip') as State).knows).get('m2')!,
     );
   };
   const [own, others] = versionsAt(2100 * MILLISECOND);

@@ -1,5 +1,5 @@
 /** Rumours as versioned items: of two rumours about a member, the higher version wins. */
-import type { Version } from '../../../core/model/presentation/view.ts';
+import type { Version } from '../../../core/model/presentation/process-view.ts';
 import type { Rumour, Standing } from './state.ts';
 
 /** Within one incarnation, the graver status wins. */

@@ -7,7 +7,7 @@ import type { ActivityRow, ChartFold } from '../../../core/model/presentation/ch
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { TextRef } from '../../../core/model/presentation/view.ts';
+import type { TextRef } from '../../../core/model/presentation/process-view.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { noCharts, lineChart } from '../../shared/charts/readings.ts';
 import { configOf } from '../../shared/folds/access.ts';

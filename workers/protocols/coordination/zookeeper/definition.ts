@@ -4,7 +4,7 @@ import { lockBeliefs, lockChart, valueChart } from './charts.ts';
 import { sessionsExpired, zookeeperBugs, zookeeperInvariants } from './checks.ts';
 import { zookeeperHeadline } from './headline.ts';
 import { lockLine } from './lock-line.ts';
-import { zookeeperView } from './panels.ts';
+import { zookeeperPresenter } from './panels.ts';
 import { zookeeper } from './protocol.ts';
 import { zookeeperRequests, zookeeperSettings, zookeeperUnsimulated } from './settings.ts';
 import { zookeeperWarnings } from './warnings.ts';
@@ -16,7 +16,7 @@ import { configOf } from '../../shared/folds/access.ts';
 export const zookeeperDefinition = defineEntry({
   protocol: zookeeper,
   bytes: zookeeperBytes,
-  view: zookeeperView,
+  presenter: zookeeperPresenter,
   settings: zookeeperSettings,
   unsimulated: zookeeperUnsimulated,
   warnings: zookeeperWarnings,

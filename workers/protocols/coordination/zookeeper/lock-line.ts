@@ -2,7 +2,7 @@
 import { stateless, type WorldView } from '../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { QueueItem, QueueRow } from '../../../core/model/presentation/diagram.ts';
-import type { TextRef } from '../../../core/model/presentation/view.ts';
+import type { TextRef } from '../../../core/model/presentation/process-view.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { maxBy } from '../../../core/util/list.ts';
 import { tableGet, tableKeys } from '../../../core/util/table.ts';

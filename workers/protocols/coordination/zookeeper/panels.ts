@@ -1,14 +1,14 @@
 /** What the page shows of a server, a program and the storage. */
 import { tableForEach, tableGet, tableKeys, tableValues, tableEntries } from '../../../core/util/table.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { fieldsPanel, type Panel } from '../../../core/model/presentation/panel.ts';
-import type { Queue, Ticket, Tickets, View } from '../../../core/model/presentation/view.ts';
+import type { Queue, Ticket, Tickets, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { lastOf } from './disk.ts';
 import { inOrder, numberOf, ownerOf } from './clients/recipes.ts';
 import { secondsOf } from './sessions.ts';
 import type { ClientState, Message, ServerState, State, StorageState, Request } from './state.ts';
 import { nameOf, systemPaths } from './tree.ts';
-import { zookeeperAppearance } from './view.ts';
+import { zookeeperAppearance } from './appearance.ts';
 import { zxidText } from './zxid.ts';
 import { tablePanel, column, numberColumn, nodeColumn, codeColumn } from '../../shared/tables.ts';
 
@@ -51,7 +51,7 @@ function ticketsOf({ database: { nodes }, delivered }: ServerState): Tickets {
 
 const roles = { LEADING: 'leader', FOLLOWING: 'follower', OBSERVING: 'observing', LOOKING: 'looking' } as const;
 
-function projectServer(state: ServerState): View {
+function projectServer(state: ServerState): ProcessView {
   const { standing, delivered, disk, database, connections, watches } = state;
   const [first = { name: '/', cells: [], length: 0 }, ...others] = linesOf(state);
   return {
@@ -80,7 +80,7 @@ function clientRole({ phase, work, paused }: ClientState): string | undefined {
 }
 
 /** The label of a client's current step, and the owner of the node that it watches. */
-function clientActivity({ work, paused }: ClientState): Pick<View, 'says' | 'watches'> {
+function clientActivity({ work, paused }: ClientState): Pick<ProcessView, 'says' | 'watches'> {
   const { step, own, before, watchesOne, value } = work;
   if (step === 'counts') return { says: { key: 'zookeeper.says.counts', args: { value } } };
   if (step === 'holds' && work.leads && !paused) return { says: { key: 'zookeeper.says.leads' } };
@@ -96,7 +96,7 @@ function clientActivity({ work, paused }: ClientState): Pick<View, 'says' | 'wat
   return { says: { key: 'zookeeper.says.waits', args: { node, owner } }, ...(watchesOne && { watches: owner }) };
 }
 
-function projectClient(state: ClientState): View {
+function projectClient(state: ClientState): ProcessView {
   const { phase, work, paused, sentAt, heardAt, timeout, lastZxid } = state;
   const { step, own, ahead, watchesOne } = work;
   const role = clientRole(state);
@@ -119,7 +119,7 @@ function projectClient(state: ClientState): View {
   };
 }
 
-function projectStorage({ newest, writes }: StorageState): View {
+function projectStorage({ newest, writes }: StorageState): ProcessView {
   const cells = writes
     .slice(-WRITES_SHOWN)
     .map(({ token, accepted }) => ({ text: String(token), state: accepted ? ('works' as const) : ('over' as const) }));
@@ -227,7 +227,7 @@ function storagePanel({ writes }: StorageState): Panel {
   ]);
 }
 
-export const zookeeperView: ProtocolView<State, Message, Request> = {
+export const zookeeperPresenter: Presenter<State, Message, Request> = {
   ...zookeeperAppearance,
   project(state) {
     if (state.role === 'server') return projectServer(state);

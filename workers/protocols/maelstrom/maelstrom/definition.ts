@@ -4,7 +4,7 @@ import { maelstromBytes } from './bytes.ts';
 import { headline, invariants, metrics } from './checks.ts';
 import { examples } from './examples.ts';
 import type { Programs } from './nodes.ts';
-import { viewOf } from './panels.ts';
+import { presenterOf } from './panels.ts';
 import { protocolOf } from './protocol.ts';
 import { configIn, MAELSTROM, maelstromRequests, maelstromSettings } from './settings.ts';
 import { programNetwork } from './state.ts';
@@ -13,7 +13,7 @@ import { Transcripts } from './transcript.ts';
 export function definitionWith(programs: Programs): ProtocolEntry {
   return defineEntry({
     protocol: protocolOf(programs),
-    view: viewOf(programs),
+    presenter: presenterOf(programs),
     settings: maelstromSettings,
     requests: maelstromRequests,
     invariants,

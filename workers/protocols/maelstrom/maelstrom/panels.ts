@@ -1,7 +1,7 @@
 /** The display of a node, a service and the clients, on the stage and in the inspector. */
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { fieldsPanel, type Panel } from '../../../core/model/presentation/panel.ts';
-import type { View } from '../../../core/model/presentation/view.ts';
+import type { ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { isObject, listIn, sortedEntries, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import { newest } from '../../../core/util/newest.ts';
@@ -10,21 +10,21 @@ import { summaryOf, type Message } from './message.ts';
 import { LOG_LINES_KEPT, type Programs } from './nodes.ts';
 import type { NodeRequest } from './settings.ts';
 import type { ClientsState, NodeState, State } from './state.ts';
-import { maelstromAppearance } from './view.ts';
+import { maelstromAppearance } from './appearance.ts';
 import { tablePanel, column, nodeColumn, codeColumn } from '../../shared/tables.ts';
 
 const VALUE_LENGTH_MAX = 400;
 const ROWS_MAX = 50;
 
 /** The neighbours that the broadcast workload has suggested to a node. */
-function neighboursOf({ setup }: NodeState): View['arrows'] {
+function neighboursOf({ setup }: NodeState): ProcessView['arrows'] {
   const message = setup.find(({ body }) => body['type'] === 'topology');
   const topology = message?.body['topology'];
   if (!message || !isObject(topology)) return undefined;
   return [{ name: 'topology-neighbours', to: listIn(lookUp(topology, message.dest)).map(String), isUndirected: true }];
 }
 
-function project(state: State): View {
+function project(state: State): ProcessView {
   if (state.role === 'service') return { glyph: 'test-service', numbers: { requests: state.requests } };
   if (state.role === 'clients') return { glyph: 'test-clients', numbers: {} };
   const role = state.hasFailed ? 'maelstrom-failed' : state.waiting ? 'maelstrom-paused' : null;
@@ -62,7 +62,7 @@ function clientsPanel({ clients, options: { nodes }, phase }: ClientsState): Pan
   ]);
 }
 
-export function viewOf(programs: Programs): ProtocolView<State, Message, NodeRequest> {
+export function presenterOf(programs: Programs): Presenter<State, Message, NodeRequest> {
   return {
     ...maelstromAppearance,
     project,

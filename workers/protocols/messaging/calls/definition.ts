@@ -3,14 +3,14 @@ import { callsHeadline } from './headline.ts';
 import { callsBytes } from './bytes.ts';
 import { callsCharts } from './charts.ts';
 import { callsBugs, callsInvariants, callsMetrics } from './checks.ts';
-import { callsView } from './panels.ts';
+import { callsPresenter } from './panels.ts';
 import { calls } from './protocol.ts';
 import { callsSettings } from './settings.ts';
 import { metricResult } from '../../shared/results.ts';
 
 export const callsDefinition = defineEntry({
   protocol: calls,
-  view: callsView,
+  presenter: callsPresenter,
   bytes: callsBytes,
   settings: callsSettings,
   invariants: callsInvariants,

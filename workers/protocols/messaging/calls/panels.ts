@@ -1,11 +1,11 @@
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { Message, State } from './state.ts';
-import { callsAppearance } from './view.ts';
+import { callsAppearance } from './appearance.ts';
 import { fieldsPanel } from '../../../core/model/presentation/panel.ts';
 import { tablePanel, numberColumn } from '../../shared/tables.ts';
 
-export const callsView: ProtocolView<State, Message> = {
+export const callsPresenter: Presenter<State, Message> = {
   ...callsAppearance,
   project(state) {
     if (state.role === 'client') {

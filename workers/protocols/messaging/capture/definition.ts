@@ -1,7 +1,7 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
 import { captureBytes } from './bytes.ts';
 import { captureHeadline } from './headline.ts';
-import { captureView } from './panels.ts';
+import { capturePresenter } from './panels.ts';
 import { capture } from './protocol.ts';
 import { captureSettings } from './settings.ts';
 import { traceWaterfalls } from './traces.ts';
@@ -9,7 +9,7 @@ import { captureWaterfall } from './waterfall.ts';
 
 export const captureDefinition = defineEntry({
   protocol: capture,
-  view: captureView,
+  presenter: capturePresenter,
   settings: captureSettings,
   charts: [captureWaterfall, traceWaterfalls],
   headline: captureHeadline,

@@ -1,8 +1,8 @@
 import { tableForEach } from '../../../core/util/table.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
-import type { Queue as Row, QueueCell } from '../../../core/model/presentation/view.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
+import type { Queue as Row, QueueCell } from '../../../core/model/presentation/process-view.ts';
 import type { Queue, Recorded, State } from './state.ts';
-import { captureAppearance } from './view.ts';
+import { captureAppearance } from './appearance.ts';
 import { fieldsPanel } from '../../../core/model/presentation/panel.ts';
 
 /** The maximum number of cells drawn per queue. */
@@ -35,7 +35,7 @@ function rowOfCalls(open: number): Row {
   return { name: '', cells, length: open, says: { key: 'capture.says.calls', args: { open } } };
 }
 
-export const captureView: ProtocolView<State, Recorded> = {
+export const capturePresenter: Presenter<State, Recorded> = {
   ...captureAppearance,
   project({ part, queues, open, sent, received }) {
     const numbers = { sent: sent.packets, received: received.packets };

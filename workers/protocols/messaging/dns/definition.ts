@@ -1,12 +1,12 @@
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { defineEntry } from '../../../core/model/protocol.ts';
 import { dnsBytes } from './bytes.ts';
 import { dns } from './protocol.ts';
 import { dnsSettings } from './settings.ts';
 import type { Message, State } from './state.ts';
-import { dnsAppearance } from './view.ts';
+import { dnsAppearance } from './appearance.ts';
 
-const view: ProtocolView<State, Message> = {
+const presenter: Presenter<State, Message> = {
   ...dnsAppearance,
   project: ({ cache }) => ({ glyph: 'disc', numbers: { cached: cache.length } }),
   panels: () => [],
@@ -14,7 +14,7 @@ const view: ProtocolView<State, Message> = {
 
 export const dnsDefinition = defineEntry({
   protocol: dns,
-  view,
+  presenter,
   settings: dnsSettings,
   bytes: dnsBytes,
   limit: { nodes: 1_000 },

@@ -3,14 +3,14 @@ import { grpcHeadline } from './headline.ts';
 import { grpcStreamBytes } from './bytes.ts';
 import { activityChart } from './charts.ts';
 import { grpcBugs, grpcInvariants, grpcMetrics } from './checks.ts';
-import { grpcView } from './panels.ts';
+import { grpcPresenter } from './panels.ts';
 import { grpc } from './protocol.ts';
 import { grpcSettings } from './settings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
 
 export const grpcDefinition = defineEntry({
   protocol: grpc,
-  view: grpcView,
+  presenter: grpcPresenter,
   settings: grpcSettings,
   invariants: grpcInvariants,
   metrics: grpcMetrics,

@@ -1,9 +1,9 @@
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { Message, State } from './state.ts';
-import { grpcAppearance } from './view.ts';
+import { grpcAppearance } from './appearance.ts';
 import { fieldsPanel } from '../../../core/model/presentation/panel.ts';
 
-export const grpcView: ProtocolView<State, Message> = {
+export const grpcPresenter: Presenter<State, Message> = {
   ...grpcAppearance,
   project({ role: side, phase, status, incoming: { got, handled }, outgoing: { made, sent, stopped } }) {
     const numbers = { sent, received: got, waiting: got - handled };

@@ -3,7 +3,7 @@ import { httpHeadline } from './headline.ts';
 import { httpBytes } from './bytes.ts';
 import { httpCharts } from './charts.ts';
 import { httpBugs, httpInvariants, pageComplete } from './checks.ts';
-import { httpView } from './panels.ts';
+import { httpPresenter } from './panels.ts';
 import { http } from './protocol.ts';
 import { httpSettings } from './settings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
@@ -12,7 +12,7 @@ import { httpParts } from './parts.ts';
 
 export const httpDefinition = defineEntry({
   protocol: http,
-  view: httpView,
+  presenter: httpPresenter,
   settings: httpSettings,
   invariants: httpInvariants,
   metrics: [pageComplete],

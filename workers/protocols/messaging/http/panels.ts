@@ -1,7 +1,7 @@
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Message, ServerState, State } from './state.ts';
-import { httpAppearance } from './view.ts';
+import { httpAppearance } from './appearance.ts';
 import { tablePanel, numberColumn, codeColumn } from '../../shared/tables.ts';
 
 /** The pending responses, and the remainder of both flow-control windows. */
@@ -18,7 +18,7 @@ function answersPanel({ answers, window }: ServerState): Panel {
   ]);
 }
 
-export const httpView: ProtocolView<State, Message> = {
+export const httpPresenter: Presenter<State, Message> = {
   ...httpAppearance,
   project(state) {
     if (state.role === 'server') {

@@ -7,7 +7,7 @@ import type { ActivityRow, ChartFold } from '../../../core/model/presentation/ch
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { CarriedMessage, PacketId } from '../../../core/model/packet.ts';
-import type { TextRef } from '../../../core/model/presentation/view.ts';
+import type { TextRef } from '../../../core/model/presentation/process-view.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { Span } from '../../shared/charts/spans.ts';

@@ -4,7 +4,7 @@ import { patternsHeadline } from './headline.ts';
 import { patternsBytes } from './bytes.ts';
 import { patternsActivity } from './charts/activity.ts';
 import { patternsBugs, patternsInvariants, patternsMetrics } from './checks.ts';
-import { patternsView } from './panels.ts';
+import { patternsPresenter } from './panels.ts';
 import { patterns } from './protocol.ts';
 import { patternsPlacements } from './placement.ts';
 import { deliveredAgain, patternsSums } from './charts/sums.ts';
@@ -27,7 +27,7 @@ function sendsFew({ protocol, config: { messages = 0 } }: ProcessSpec): boolean 
 
 export const patternsDefinition = defineEntry({
   protocol: patterns,
-  view: patternsView,
+  presenter: patternsPresenter,
   settings: patternsSettings,
   requests: patternsRequests,
   invariants: patternsInvariants,

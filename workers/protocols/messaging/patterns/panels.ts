@@ -1,12 +1,12 @@
 /** The display of a sender, a receiver and a broker. */
 import { tableKeys, tableValues, tableEntries, tableFirstValues } from '../../../core/util/table.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { fieldsPanel, type Panel } from '../../../core/model/presentation/panel.ts';
-import type { RequestQueue, View } from '../../../core/model/presentation/view.ts';
+import type { RequestQueue, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { labelOf } from '../../shared/streams/message-id.ts';
 import type { Job, Message, State } from './state.ts';
-import { patternsAppearance } from './view.ts';
+import { patternsAppearance } from './appearance.ts';
 import { tablePanel, column, numberColumn, nodeColumn, highlightIf } from '../../shared/tables.ts';
 
 /** The maximum number of rows in a list, and of waiting messages drawn. */
@@ -70,14 +70,14 @@ function orderPanel({ delivered }: State): Panel {
   return fieldsPanel('order', 'patterns.panel.order', fields.slice(0, ROWS_MAX));
 }
 
-function saysOf({ waitsSince, held, due, begun }: State): Pick<View, 'says'> {
+function saysOf({ waitsSince, held, due, begun }: State): Pick<ProcessView, 'says'> {
   if (due > begun) return { says: { key: 'patterns.says.unsent', args: { messages: due - begun } } };
   if (waitsSince !== null) return { says: { key: 'patterns.says.waits' } };
   return held.size > 0 ? { says: { key: 'patterns.says.holds', args: { messages: held.size } } } : {};
 }
 
 /** The first messages that wait for their turn in the order, by sender and number. */
-function heldOf({ held }: State): Pick<View, 'table'> {
+function heldOf({ held }: State): Pick<ProcessView, 'table'> {
   const names = tableFirstValues(held, HELD_MAX).map(({ data }) => data.of ?? data);
   return { table: names.map((name) => ({ heading: '', value: `${name.origin} ${labelOf(name)}` })) };
 }
@@ -89,14 +89,14 @@ const STREAMS_MAX = 64;
  * The broadcasts that a node has. With a single stream also the newest number, and the link on which that message came;
  * the trees of several senders would overlap.
  */
-function broadcastOf({ newest }: State): Pick<View, 'knows' | 'badge' | 'gossip'> {
+function broadcastOf({ newest }: State): Pick<ProcessView, 'knows' | 'badge' | 'gossip'> {
   const [streams, latest] = [tableKeys(newest), tableValues(newest)];
   const knows = latest.slice(0, STREAMS_MAX).map(({ number }, at) => [nameOfStream(streams[at]!), number] as const);
   const only = latest.length === 1 ? latest[0] : undefined;
   return { knows, gossip: { from: only?.from ?? null }, ...(only && { badge: `#${only.number}` }) };
 }
 
-export const patternsView: ProtocolView<State, Message> = {
+export const patternsPresenter: Presenter<State, Message> = {
   ...patternsAppearance,
   project(state) {
     const { role, line, open, begun, handled, refused } = state;

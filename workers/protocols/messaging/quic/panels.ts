@@ -1,8 +1,8 @@
 import { millisecondsOf } from '../../../core/model/time.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Connection, Packet, State } from './state.ts';
-import { quicAppearance } from './view.ts';
+import { quicAppearance } from './appearance.ts';
 
 function panelOf({ id, peer, flight, window, smoothed, streams, queue }: Connection): Panel {
   return {
@@ -19,7 +19,7 @@ function panelOf({ id, peer, flight, window, smoothed, streams, queue }: Connect
   };
 }
 
-export const quicView: ProtocolView<State, Packet> = {
+export const quicPresenter: Presenter<State, Packet> = {
   ...quicAppearance,
   project: ({ connections }) => ({ glyph: 'disc', numbers: { connections: connections.length } }),
   panels: ({ connections }) => connections.map(panelOf),

@@ -4,11 +4,11 @@ import { storeAndForwardHeadline } from './headline.ts';
 import { storeAndForward } from './protocol.ts';
 import { storeAndForwardSettings } from './settings.ts';
 import { storeAndForwardMetrics, storeAndForwardSteps, storeAndForwardTiming } from './timing.ts';
-import { storeAndForwardAppearance } from './view.ts';
+import { storeAndForwardAppearance } from './appearance.ts';
 
 export const storeAndForwardDefinition = defineEntry({
   protocol: storeAndForward,
-  view: {
+  presenter: {
     ...storeAndForwardAppearance,
     project: ({ role, message, packets }) => ({ glyph: role, numbers: { message, packets } }),
     panels: () => [],

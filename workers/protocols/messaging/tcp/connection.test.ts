@@ -7,7 +7,7 @@ import { registry } from '../../registry.ts';
 import { notes, received, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { hello } from '../scenarios/tcp/hello.ts';
 import { socket } from '../scenarios/tcp/socket.ts';
-import { tcpView } from './panels.ts';
+import { tcpPresenter } from './panels.ts';
 import type { Segment, State } from './state.ts';
 
 type Sent = Segment & { readonly at: number };
@@ -57,7 +57,7 @@ test('both strips of bytes when the lost segment leaves again: what is missing a
   const scenario = applySettings(socket, { set: { lose: [25], sack: false } }, registry);
   const [again] = notes(run(scenario, SECOND), 'tcp.fast-retransmit');
   const { kernel } = run(scenario, again!.time);
-  const streamOf = (node: string) => tcpView.project(kernel.worldView.state(node, 'tcp') as State).stream!;
+  const streamOf = (node: string) => tcpPresenter.project(kernel.worldView.state(node, 'tcp') as State).stream!;
   const [sends, receives] = [streamOf('C'), streamOf('S')];
   expect([sends.acknowledged, sends.next, sends.written]).toEqual([34_753, 86_881, 150_001]);
   expect(sends.flight[0]).toEqual({ from: 34_753, to: 36_201, fate: 'flying', times: 2 });
@@ -67,7 +67,7 @@ test('both strips of bytes when the lost segment leaves again: what is missing a
 
 test('a FIN is no byte of a strip', () => {
   const { kernel } = run(hello, 148 * MILLISECOND);
-  const streamOf = (node: string) => tcpView.project(kernel.worldView.state(node, 'tcp') as State).stream!;
+  const streamOf = (node: string) => tcpPresenter.project(kernel.worldView.state(node, 'tcp') as State).stream!;
   expect([streamOf('C').flight.at(-1)!.to, streamOf('C').next, streamOf('S').received]).toEqual([6, 6, 6]);
 });
 
@@ -87,7 +87,7 @@ test.each([
 ])('with %j the inspector names what holds the sender back', (set, wait) => {
   const scenario = applySettings(socket, { set: { ...set, lose: [], sack: true } }, registry);
   const { kernel } = run(scenario, dataOf(run(scenario, SECOND))[0]!.at * MILLISECOND + MILLISECOND);
-  const [panel] = tcpView.panels(kernel.worldView.state('C', 'tcp') as State);
+  const [panel] = tcpPresenter.panels(kernel.worldView.state('C', 'tcp') as State);
   expect(panel).toHaveProperty(
     'fields',
     expect.arrayContaining([{ name: 'tcp.field.waits-for', value: { key: `tcp.patience.${wait}` } }]),

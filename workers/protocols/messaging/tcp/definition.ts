@@ -3,7 +3,7 @@ import { tcpBytes } from './bytes.ts';
 import { tcpCharts } from './charts.ts';
 import { tcpMetrics } from './checks/metrics.ts';
 import { tcpBugs, tcpInvariants } from './checks.ts';
-import { tcpView } from './panels.ts';
+import { tcpPresenter } from './panels.ts';
 import { tcp } from './protocol.ts';
 import { tcpRequests, tcpSettings } from './settings.ts';
 import { tcpWarnings } from './checks/warnings.ts';
@@ -12,7 +12,7 @@ import { tcpResult } from './result.ts';
 
 export const tcpDefinition = defineEntry({
   protocol: tcp,
-  view: tcpView,
+  presenter: tcpPresenter,
   settings: tcpSettings,
   requests: tcpRequests,
   invariants: tcpInvariants,

@@ -1,11 +1,11 @@
 import { tableValues } from '../../../core/util/table.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { Stream, View } from '../../../core/model/presentation/view.ts';
+import type { Stream, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { flyingOf, windowOf } from './congestion/congestion.ts';
 import type { Connection, Segment, SenderTimer, Sending, State } from './state.ts';
-import { tcpAppearance } from './view.ts';
+import { tcpAppearance } from './appearance.ts';
 import { tablePanel, numberColumn, nodeColumn, codeColumn } from '../../shared/tables.ts';
 
 const milliseconds = (time: Nanoseconds): string => `${millisecondsOf(time)} ms`;
@@ -91,7 +91,7 @@ function streamOf(connection: Connection): Stream {
   };
 }
 
-function project({ connections, written }: State): View {
+function project({ connections, written }: State): ProcessView {
   const all = tableValues(connections);
   const [first] = all;
   if (!first) return { glyph: 'disc', numbers: {} };
@@ -102,7 +102,7 @@ function project({ connections, written }: State): View {
   return { glyph: 'disc', stream: streamOf(first), numbers, ...shown };
 }
 
-export const tcpView: ProtocolView<State, Segment> = {
+export const tcpPresenter: Presenter<State, Segment> = {
   ...tcpAppearance,
   project,
   panels({ connections }) {

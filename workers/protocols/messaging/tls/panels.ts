@@ -1,9 +1,9 @@
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { Message, State } from './state.ts';
-import { tlsAppearance } from './view.ts';
+import { tlsAppearance } from './appearance.ts';
 import { fieldsPanel } from '../../../core/model/presentation/panel.ts';
 
-export const tlsView: ProtocolView<State, Message> = {
+export const tlsPresenter: Presenter<State, Message> = {
   ...tlsAppearance,
   project: ({ records, refused }) => ({ glyph: 'disc', numbers: { records, refused } }),
   panels({ sessions, records, refused }) {

@@ -1,9 +1,9 @@
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { Datagram, State } from './state.ts';
-import { udpAppearance } from './view.ts';
+import { udpAppearance } from './appearance.ts';
 import { fieldsPanel } from '../../../core/model/presentation/panel.ts';
 
-export const udpView: ProtocolView<State, Datagram> = {
+export const udpPresenter: Presenter<State, Datagram> = {
   ...udpAppearance,
   project: ({ sent, received }) => ({ glyph: 'disc', numbers: { sent, received } }),
   panels({ sent, received, bytes, highest }) {

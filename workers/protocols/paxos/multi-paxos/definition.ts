@@ -7,7 +7,7 @@ import { multiPaxosBytes } from './bytes.ts';
 import { multiPaxosBugs } from './bugs.ts';
 import { multiPaxosCharts, multiPaxosElection } from './charts.ts';
 import { multiPaxosInvariants, multiPaxosMetrics } from './checks.ts';
-import { multiPaxosView } from './panels.ts';
+import { multiPaxosPresenter } from './panels.ts';
 import { multiPaxos } from './protocol.ts';
 import { multiPaxosPlacement } from './placement.ts';
 import { multiPaxosRequests, multiPaxosSettings } from './settings.ts';
@@ -15,7 +15,7 @@ import { majorityOfServers } from '../../shared/folds/conditions.ts';
 
 export const multiPaxosDefinition = defineEntry({
   protocol: multiPaxos,
-  view: multiPaxosView,
+  presenter: multiPaxosPresenter,
   settings: multiPaxosSettings,
   requests: multiPaxosRequests,
   invariants: multiPaxosInvariants,

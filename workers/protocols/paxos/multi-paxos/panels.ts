@@ -1,10 +1,10 @@
 /** What the page shows of a Multi-Paxos server: beside its node, and in the inspector. */
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
-import type { View } from '../../../core/model/presentation/view.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
+import type { ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { dataLabel } from '../../shared/layers/command-text.ts';
 import { logPanel, stripOf, type ShownLog } from '../log.ts';
 import type { Accepted, Message, State } from './state.ts';
-import { multiPaxosAppearance } from './view.ts';
+import { multiPaxosAppearance } from './appearance.ts';
 import { fieldsPanel } from '../../../core/model/presentation/panel.ts';
 
 function shown({ log, lastSlot, chosen }: State): ShownLog<Accepted> {
@@ -17,7 +17,7 @@ function shown({ log, lastSlot, chosen }: State): ShownLog<Accepted> {
   };
 }
 
-function project(state: State): View {
+function project(state: State): ProcessView {
   const { ballot, role, lastSlot, chosen } = state;
   return {
     glyph: 'disc',
@@ -28,7 +28,7 @@ function project(state: State): View {
   };
 }
 
-export const multiPaxosView: ProtocolView<State, Message> = {
+export const multiPaxosPresenter: Presenter<State, Message> = {
   ...multiPaxosAppearance,
   project,
   tapeOnly: ({ ballot }) => ({ badge: `B${ballot}` }),

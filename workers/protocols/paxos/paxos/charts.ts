@@ -7,7 +7,7 @@ import type { ChartFold, ChartMark, ChartReading } from '../../../core/model/pre
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { TextRef } from '../../../core/model/presentation/view.ts';
+import type { TextRef } from '../../../core/model/presentation/process-view.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { stateOf } from '../../shared/folds/access.ts';
 import { keysOfReaders, readNote, notesIn, type NoteReaders } from '../../shared/folds/notes.ts';

@@ -3,7 +3,7 @@ import { paxosBytes } from './bytes.ts';
 import { paxosBugs } from './bugs.ts';
 import { stairsChart } from './charts.ts';
 import { paxosInvariants, paxosMetrics } from './checks.ts';
-import { paxosView } from './panels.ts';
+import { paxosPresenter } from './panels.ts';
 import { paxosHeadline } from './headline.ts';
 import { majorities } from './majorities.ts';
 import { paxos } from './protocol.ts';
@@ -16,7 +16,7 @@ import { paxosConditions } from './conditions.ts';
 
 export const paxosDefinition = defineEntry({
   protocol: paxos,
-  view: paxosView,
+  presenter: paxosPresenter,
   settings: paxosSettings,
   requests: paxosRequests,
   invariants: paxosInvariants,

@@ -1,9 +1,9 @@
 /** What the page shows of a Paxos node: beside the node, and in the inspector. */
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { fieldsPanel, type Panel } from '../../../core/model/presentation/panel.ts';
-import type { TableColumn, TextRef, View } from '../../../core/model/presentation/view.ts';
+import type { TableColumn, TextRef, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import type { Message, Proposal, ServerState, State, Request } from './state.ts';
-import { paxosAppearance } from './view.ts';
+import { paxosAppearance } from './appearance.ts';
 import { tablePanel, column, nodeColumn } from '../../shared/tables.ts';
 
 /** Whether the node has a ballot of its own under way. One that has seen a higher ballot has given up its own. */
@@ -39,7 +39,7 @@ function roleOf({ chosen, wish, acceptor, proposer }: ServerState): string {
   return acceptor ? 'acceptor' : proposer ? 'idle-proposer' : 'learner';
 }
 
-function project(state: State): View {
+function project(state: State): ProcessView {
   if (state.role === 'client') {
     return {
       glyph: 'client',
@@ -90,7 +90,7 @@ function ballotPanel({ promises, accepts, wish }: ServerState): Panel {
   ]);
 }
 
-export const paxosView: ProtocolView<State, Message, Request> = {
+export const paxosPresenter: Presenter<State, Message, Request> = {
   ...paxosAppearance,
   project,
   tapeOnly(state) {

@@ -5,7 +5,7 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import { at, metric, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { paxosBugs } from './bugs.ts';
-import { paxosView } from './panels.ts';
+import { paxosPresenter } from './panels.ts';
 import { ballotAbove } from './roles.ts';
 import { wants } from '../scenarios/build.ts';
 import { count } from '../scenarios/count.ts';
@@ -224,7 +224,7 @@ test('a server that is no acceptor has promised nothing: after a restart it only
 
 test('a proposer that has promised a higher ballot does not seem to propose in it', () => {
   const done = run(count, 20 * MILLISECOND);
-  expect(['S1', 'S2'].map((node) => paxosView.project(stateOf(done, node)))).toMatchObject([
+  expect(['S1', 'S2'].map((node) => paxosPresenter.project(stateOf(done, node)))).toMatchObject([
     { says: { key: 'paxos.says.outdone', args: { ballot: 4 } } },
     { badge: { args: { ballot: 4 } }, says: { key: 'paxos.says.accepts' } },
   ]);
@@ -232,7 +232,7 @@ test('a proposer that has promised a higher ballot does not seem to propose in i
 
 test('a proposer that tries again shows only the promises of its new ballot', () => {
   const viewAt = (ms: number): unknown =>
-    paxosView.project(stateOf(run(twoProposersNoDecision, ms * MILLISECOND), 'S1'));
+    paxosPresenter.project(stateOf(run(twoProposersNoDecision, ms * MILLISECOND), 'S1'));
   expect([1100, 1150, 1240].map(viewAt)).toMatchObject([
     { badge: { args: { ballot: 2 } }, says: { key: 'paxos.says.accepts' } },
     { badge: { args: { ballot: 4 } }, says: { args: { promises: 0 } } },

@@ -9,7 +9,7 @@ import { viewstampedBugs } from './bugs.ts';
 import { viewstampedBytes } from './bytes.ts';
 import { viewstampedCharts, viewstampedElection } from './charts.ts';
 import { viewstampedInvariants, viewstampedMetrics } from './checks.ts';
-import { viewstampedView } from './panels.ts';
+import { viewstampedPresenter } from './panels.ts';
 import { viewstamped } from './protocol.ts';
 import { viewstampedPlacement } from './placement.ts';
 import { viewstampedRequests, viewstampedSettings } from './settings.ts';
@@ -24,7 +24,7 @@ function votersOf(worldView: WorldView): readonly (NodeId | null)[] {
 
 export const viewstampedDefinition = defineEntry({
   protocol: viewstamped,
-  view: viewstampedView,
+  presenter: viewstampedPresenter,
   settings: viewstampedSettings,
   requests: viewstampedRequests,
   invariants: viewstampedInvariants,

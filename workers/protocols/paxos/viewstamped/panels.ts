@@ -1,11 +1,11 @@
 /** What the page shows of a replica: beside its node, and in the inspector. */
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
-import type { View } from '../../../core/model/presentation/view.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
+import type { ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { dataLabel } from '../../shared/layers/command-text.ts';
 import { logPanel, stripOf, type ShownLog } from '../log.ts';
 import { commandOf } from './common.ts';
 import type { Entry, Message, State } from './state.ts';
-import { viewstampedAppearance } from './view.ts';
+import { viewstampedAppearance } from './appearance.ts';
 import { fieldsPanel } from '../../../core/model/presentation/panel.ts';
 
 function shown({ log, op, commit }: State): ShownLog<Entry> {
@@ -18,7 +18,7 @@ function shown({ log, op, commit }: State): ShownLog<Entry> {
   };
 }
 
-function project(state: State): View {
+function project(state: State): ProcessView {
   const { role, view, op, commit } = state;
   const numbers = { view, op, commit };
   if (role === 'recovering') {
@@ -38,7 +38,7 @@ function project(state: State): View {
   };
 }
 
-export const viewstampedView: ProtocolView<State, Message> = {
+export const viewstampedPresenter: Presenter<State, Message> = {
   ...viewstampedAppearance,
   project,
   tapeOnly: ({ role, view }) => ({ badge: role === 'recovering' ? '?' : `V${view}` }),

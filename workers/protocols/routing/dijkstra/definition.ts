@@ -1,7 +1,7 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
 import { dijkstraBugs, dijkstraInvariants } from './checks.ts';
 import { dijkstraMetrics } from './metrics.ts';
-import { dijkstraView } from './panels.ts';
+import { dijkstraPresenter } from './panels.ts';
 import { dijkstra } from './protocol.ts';
 import { dijkstraPlacement } from './placement.ts';
 import { dijkstraSettings } from './settings.ts';
@@ -10,7 +10,7 @@ import { dijkstraResult } from './result.ts';
 
 export const dijkstraDefinition = defineEntry({
   protocol: dijkstra,
-  view: dijkstraView,
+  presenter: dijkstraPresenter,
   settings: dijkstraSettings,
   invariants: dijkstraInvariants,
   metrics: dijkstraMetrics,

@@ -1,12 +1,12 @@
 import { tableForEach, tableGet, tableKeys, tableEntries, type Table } from '../../../core/util/table.ts';
 import type { LinkId, NodeId } from '../../../core/model/topology.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { Search, SearchedNode } from '../../../core/model/presentation/view.ts';
+import type { Search, SearchedNode } from '../../../core/model/presentation/process-view.ts';
 import { forwardingPanel, hopsCell } from '../forwarding-panel.ts';
 import type { Edge, Label, State } from './state.ts';
 import { stepTable } from './step-table.ts';
-import { dijkstraAppearance } from './view.ts';
+import { dijkstraAppearance } from './appearance.ts';
 import { tablePanel, column, numberColumn, nodeColumn, highlightIf } from '../../shared/tables.ts';
 
 /** The nodes that are discovered but not settled, nearest first. */
@@ -135,7 +135,7 @@ function treeOf(state: State): Panel {
   };
 }
 
-export const dijkstraView: ProtocolView<State, never> = {
+export const dijkstraPresenter: Presenter<State, never> = {
   ...dijkstraAppearance,
   project(state) {
     const { settled, queue, labels, routes, phase } = state;

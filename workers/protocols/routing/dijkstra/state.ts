@@ -4,7 +4,7 @@ import type { Table } from '../../../core/util/table.ts';
 import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import type { dijkstraSettings } from './settings.ts';
 import type { StepEntry } from '../../../core/model/presentation/search-steps.ts';
-import type { TriedLink } from '../../../core/model/presentation/view.ts';
+import type { TriedLink } from '../../../core/model/presentation/process-view.ts';
 
 export type Config = ConfigOf<typeof dijkstraSettings>;
 

@@ -10,7 +10,7 @@ import {
 } from '../../../core/util/table.ts';
 import { leadsFrom, otherEnd, type LinkSpec, type NodeId } from '../../../core/model/topology.ts';
 import { addCosts, costScale } from '../shortest-path/cost-unit.ts';
-import type { TriedLink } from '../../../core/model/presentation/view.ts';
+import type { TriedLink } from '../../../core/model/presentation/process-view.ts';
 import type { Config, Edge, Label, Predecessor, State, Timer } from './state.ts';
 import { compareNames } from '../../../core/util/names.ts';
 

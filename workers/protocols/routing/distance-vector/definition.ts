@@ -5,7 +5,7 @@ import { distanceVectorBytes } from './bytes.ts';
 import { distanceCharts } from './charts.ts';
 import { distanceVectorBugs, distanceVectorInvariants } from './checks.ts';
 import { distanceVectorMemory } from './memory.ts';
-import { distanceVectorView } from './panels.ts';
+import { distanceVectorPresenter } from './panels.ts';
 import { distanceVector } from './protocol.ts';
 import { distanceVectorPlacement } from './placement.ts';
 import { distanceVectorRequests, misfitOfTables } from './given.ts';
@@ -16,7 +16,7 @@ import { distanceVectorSteps } from './steps.ts';
 export const distanceVectorDefinition = defineEntry({
   protocol: distanceVector,
   startsSlowly: true,
-  view: distanceVectorView,
+  presenter: distanceVectorPresenter,
   settings: { ...distanceVectorSettings, tables: { ...distanceVectorSettings.tables, misfit: misfitOfTables } },
   requests: distanceVectorRequests,
   invariants: distanceVectorInvariants,

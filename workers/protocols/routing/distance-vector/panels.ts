@@ -1,8 +1,8 @@
 import { tableGet } from '../../../core/util/table.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { forwardingPanel } from '../forwarding-panel.ts';
 import type { Message, Request, State } from './state.ts';
-import { distanceVectorAppearance } from './view.ts';
+import { distanceVectorAppearance } from './appearance.ts';
 
 /** The distance to the followed destination: a number, or ∞ if the route is lost. */
 function distanceOf({ id, destination, entries }: State): number | null {
@@ -12,7 +12,7 @@ function distanceOf({ id, destination, entries }: State): number | null {
   return entry && entry.ways.length > 0 ? entry.metric : Infinity;
 }
 
-export const distanceVectorView: ProtocolView<State, Message, Request> = {
+export const distanceVectorPresenter: Presenter<State, Message, Request> = {
   ...distanceVectorAppearance,
   project(state) {
     const distance = distanceOf(state);

@@ -3,7 +3,7 @@ import { linkStateBugs } from './bugs.ts';
 import { linkStateBytes } from './bytes.ts';
 import { convergenceChart } from './charts.ts';
 import { linkStateInvariants, linkStateMetrics } from './checks.ts';
-import { linkStateView } from './panels.ts';
+import { linkStatePresenter } from './panels.ts';
 import { routerMaps } from './maps.ts';
 import { linkState } from './protocol.ts';
 import { linkStatePlacement } from './placement.ts';
@@ -13,7 +13,7 @@ import { linkStateWarnings } from './checks/warnings.ts';
 export const linkStateDefinition = defineEntry({
   protocol: linkState,
   startsSlowly: true,
-  view: linkStateView,
+  presenter: linkStatePresenter,
   settings: linkStateSettings,
   requests: linkStateRequests,
   invariants: linkStateInvariants,

@@ -1,9 +1,9 @@
 import { emptyTable } from '../../../core/util/table.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { NodeList, Panel } from '../../../core/model/presentation/panel.ts';
-import type { Version, View } from '../../../core/model/presentation/view.ts';
+import type { Version, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { getOrInsert } from '../../../core/util/map.ts';
 import { forwardingPanel } from '../forwarding-panel.ts';
 import { eachTightEdge } from '../shortest-path/equal-cost.ts';
@@ -14,7 +14,7 @@ import { areaStatesOf } from './area-states.ts';
 import { listedCount } from './retransmission.ts';
 import { previousRoutes, shortestPathTree } from './routes/spf.ts';
 import type { Copy, Database, Learnt, LinkDescription, Lsa, Message, Neighbour, State } from './state.ts';
-import { linkStateAppearance, versionOfLsa, WITHDRAWN } from './view.ts';
+import { linkStateAppearance, versionOfLsa, WITHDRAWN } from './appearance.ts';
 import { tablePanel, column, numberColumn, nodeColumn, codeColumn, highlightIf } from '../../shared/tables.ts';
 
 /** The maximum number of rows in the database panel. A larger database shows only its most recently learnt LSAs. */
@@ -161,7 +161,7 @@ const lastPanel = remember(({ lsa, before, from }: Learnt): Panel => {
   };
 });
 
-function numbersOf(state: State): View['numbers'] {
+function numbersOf(state: State): ProcessView['numbers'] {
   const parts = areaStatesOf(state);
   const sum = (count: (part: State) => number): number => parts.reduce((total, part) => total + count(part), 0);
   return {
@@ -172,7 +172,7 @@ function numbersOf(state: State): View['numbers'] {
   };
 }
 
-function groupsOf(state: State): Pick<View, 'groups'> {
+function groupsOf(state: State): Pick<ProcessView, 'groups'> {
   return state.area === undefined
     ? {}
     : { groups: areaStatesOf(state).map(({ area }) => ({ key: 'link-state.area', args: { area: area! } })) };
@@ -182,7 +182,7 @@ function groupsOf(state: State): Pick<View, 'groups'> {
  * The badge beside a router: `max` while it is withdrawn for maintenance, or else `DR` or `BDR` if it is a segment's
  * designated router or backup.
  */
-function badgeOf({ withdrawn, segments }: State): Pick<View, 'badge'> {
+function badgeOf({ withdrawn, segments }: State): Pick<ProcessView, 'badge'> {
   if (withdrawn) return { badge: WITHDRAWN };
   const parts = segments?.flatMap(({ part }) => (part === 'DR' ? ['DR'] : part === 'Backup' ? ['BDR'] : [])) ?? [];
   return parts.length > 0 ? { badge: parts.join(' ') } : {};
@@ -224,7 +224,7 @@ function versionsOf({ database, recent }: State): readonly Version[] {
   });
 }
 
-export const linkStateView: ProtocolView<State, Message> = {
+export const linkStatePresenter: Presenter<State, Message> = {
   ...linkStateAppearance,
   project: (state) => {
     if (state.passive) return { glyph: 'segment', numbers: {}, ...groupsOf(state) };

@@ -3,7 +3,7 @@ import { exchangeConvergence } from '../convergence-track.ts';
 import { pathVectorBytes } from './bytes.ts';
 import { pathVectorBugs, pathVectorInvariants, pathVectorMetrics } from './checks.ts';
 import { pathVectorMemory } from './memory.ts';
-import { pathVectorView } from './panels.ts';
+import { pathVectorPresenter } from './panels.ts';
 import { pathVector } from './protocol.ts';
 import { pathVectorPlacement } from './placement.ts';
 import { pathVectorSettings } from './settings.ts';
@@ -12,7 +12,7 @@ import { pathVectorWarnings } from './warnings.ts';
 export const pathVectorDefinition = defineEntry({
   protocol: pathVector,
   startsSlowly: true,
-  view: pathVectorView,
+  presenter: pathVectorPresenter,
   settings: pathVectorSettings,
   invariants: pathVectorInvariants,
   metrics: pathVectorMetrics,

@@ -1,11 +1,11 @@
 import { tableForEach, tableGet } from '../../../core/util/table.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { TextRef, View } from '../../../core/model/presentation/view.ts';
+import type { TextRef, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { splitNames } from '../../../core/util/names.ts';
 import { costVia, relationOf } from './policy.ts';
 import type { Message, State } from './state.ts';
-import { pathVectorAppearance } from './view.ts';
+import { pathVectorAppearance } from './appearance.ts';
 import { tablePanel, column, numberColumn, nodeColumn } from '../../shared/tables.ts';
 
 /** Only a destination's first row, that of the chosen path, names it. */
@@ -48,7 +48,7 @@ function badgeOf({ id, destination, choices }: State): string | TextRef | null {
 }
 
 /** Both ends of a link report the same label, so it stays visible while one end is down. */
-function relationsOf(state: State): Pick<View, 'relations'> {
+function relationsOf(state: State): Pick<ProcessView, 'relations'> {
   if (state.providers.length === 0) return {};
   const relations = state.neighbours.map(({ link, node }) => {
     const relation = relationOf(state, state.id, node);
@@ -62,7 +62,7 @@ function relationsOf(state: State): Pick<View, 'relations'> {
 }
 
 /** The paths that a network ranks, the best first, with the one in use marked. */
-function rankingOf({ id, rankings }: State, used: readonly string[]): Pick<View, 'table'> {
+function rankingOf({ id, rankings }: State, used: readonly string[]): Pick<ProcessView, 'table'> {
   const paths = rankings.map((each) => splitNames(each)).filter(([first]) => first === id);
   const table = paths.map((path, at) => ({
     heading: paths.length === 1 ? 'path-only' : at === 0 ? 'path-preferred' : 'path-fallback',
@@ -72,7 +72,7 @@ function rankingOf({ id, rankings }: State, used: readonly string[]): Pick<View,
   return table.length > 0 ? { table } : {};
 }
 
-export const pathVectorView: ProtocolView<State, Message> = {
+export const pathVectorPresenter: Presenter<State, Message> = {
   ...pathVectorAppearance,
   project(state) {
     const badge = badgeOf(state);

@@ -3,14 +3,14 @@ import { probeHeadline } from './headline.ts';
 import { discardBytes } from '../../shared/packets/discard.ts';
 import { probeCharts } from './charts.ts';
 import { probeMetrics } from './checks.ts';
-import { probeView } from './panels.ts';
+import { probePresenter } from './panels.ts';
 import { probe } from './protocol.ts';
 import { probeRequests, probeSettings } from './settings.ts';
 import { probeConditions } from './conditions.ts';
 
 export const probeDefinition = defineEntry({
   protocol: probe,
-  view: probeView,
+  presenter: probePresenter,
   settings: probeSettings,
   requests: probeRequests,
   metrics: probeMetrics,

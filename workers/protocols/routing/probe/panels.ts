@@ -1,9 +1,9 @@
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import type { Message, State } from './state.ts';
-import { probeAppearance } from './view.ts';
+import { probeAppearance } from './appearance.ts';
 import { fieldsPanel } from '../../../core/model/presentation/panel.ts';
 
-export const probeView: ProtocolView<State, Message> = {
+export const probePresenter: Presenter<State, Message> = {
   ...probeAppearance,
   project: ({ sent, received, duplicated }) => ({ glyph: 'router', numbers: { sent, received, duplicated } }),
   panels(state) {

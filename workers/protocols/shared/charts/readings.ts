@@ -1,6 +1,6 @@
 /** Common results of chart folds. */
 import type { Chart, ChartReading, ChartUnit, ChartLine, LogCell } from '../../../core/model/presentation/chart.ts';
-import type { TextRef } from '../../../core/model/presentation/view.ts';
+import type { TextRef } from '../../../core/model/presentation/process-view.ts';
 
 export const noCharts: ChartReading = { charts: [], warnings: [] };
 

@@ -3,7 +3,7 @@ import { serviceBytes } from './bytes.ts';
 import { serviceBugs, serviceInvariants, serviceMetrics } from './measuring/checks.ts';
 import { hasNodeWithWorkers, serviceHeadline } from './measuring/headline.ts';
 import { loadCharts, loadPanels } from './load/charts.ts';
-import { serviceView } from './panels.ts';
+import { servicePresenter } from './panels.ts';
 import { systemLoad } from './load/system-load.ts';
 import { service } from './protocol.ts';
 import { rateCharts } from './measuring/rate-charts.ts';
@@ -15,7 +15,7 @@ import { serviceConditions } from './conditions.ts';
 
 export const serviceDefinition = defineEntry({
   protocol: service,
-  view: serviceView,
+  presenter: servicePresenter,
   settings: serviceSettings,
   requests: serviceRequests,
   invariants: serviceInvariants,

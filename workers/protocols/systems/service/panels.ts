@@ -1,12 +1,12 @@
 /** What the page shows of an instance: beside its node, and in the inspector. */
 import { countHeldConnections, countWaitingForPools } from './calling/pools.ts';
-import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Presenter } from '../../../core/model/presentation/appearance.ts';
 import { UNLIMITED } from '../../../core/model/setting.ts';
 import { fieldsPanel, type Field, type Panel } from '../../../core/model/presentation/panel.ts';
-import type { Queue, TextRef, View } from '../../../core/model/presentation/view.ts';
+import type { Queue, TextRef, ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { balancerPanels, balancerView } from '../../balancing/balancer.ts';
 import type { Cache, InstanceState, Message, State } from './state.ts';
-import { serviceAppearance } from './view.ts';
+import { serviceAppearance } from './appearance.ts';
 
 const CELLS_MAX = 32;
 /** Every view uses a slice of these shared cells, which saves creating them and copying them to the page. */
@@ -47,7 +47,7 @@ function hitPercent({ hits, misses }: Cache): number {
   return Math.round((100 * hits) / Math.max(1, hits + misses));
 }
 
-function viewOf(state: InstanceState): View {
+function viewOf(state: InstanceState): ProcessView {
   const { role, waiting, busy, calling, done, failed } = state;
   if (state.control) {
     return {
@@ -102,7 +102,7 @@ function requestsPanel(state: InstanceState): Panel {
   return fieldsPanel('requests', 'balance.panel.requests', fieldsOf(state));
 }
 
-export const serviceView: ProtocolView<State, Message> = {
+export const servicePresenter: Presenter<State, Message> = {
   ...serviceAppearance,
   project: (state) => (state.role === 'balancer' ? balancerView(state) : viewOf(state)),
   panels: (state) => (state.role === 'balancer' ? balancerPanels(state) : [requestsPanel(state)]),

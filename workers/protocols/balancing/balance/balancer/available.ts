@@ -3,7 +3,7 @@
  * mode.
  */
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
-import type { LaneChoice } from '../../../../core/model/presentation/view.ts';
+import type { LaneChoice } from '../../../../core/model/presentation/process-view.ts';
 import { withoutSlowStart } from '../../policies/policy.ts';
 import { policyOf } from '../../policies/policies.ts';
 import { isSameSequence } from '../../../../core/util/counts.ts';

@@ -2,7 +2,7 @@
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { TurnsDiagram } from '../../../../core/model/presentation/diagram.ts';
-import type { TextRef } from '../../../../core/model/presentation/view.ts';
+import type { TextRef } from '../../../../core/model/presentation/process-view.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { DRAWN_MAX } from '../../../shared/charts/diagrams.ts';

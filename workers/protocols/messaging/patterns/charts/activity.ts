@@ -8,7 +8,7 @@ import { joinNames, splitNames } from '../../../../core/util/names.ts';
 import { emptyTable, tableGet, tableKeys, tableMap, tableSet, type Table } from '../../../../core/util/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import type { TextRef } from '../../../../core/model/presentation/view.ts';
+import type { TextRef } from '../../../../core/model/presentation/process-view.ts';
 import { downedBy, stateOf } from '../../../shared/folds/access.ts';
 import { patterns } from '../protocol.ts';
 import { bandsOf, extendLadder } from './ladder.ts';

@@ -3,7 +3,7 @@ import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { DeliveryDiagram, DeliveryNode } from '../../../../core/model/presentation/diagram.ts';
-import type { TextRef } from '../../../../core/model/presentation/view.ts';
+import type { TextRef } from '../../../../core/model/presentation/process-view.ts';
 import { millisecondsOf, SECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { emptyTable, tableFirstValues } from '../../../../core/util/table.ts';

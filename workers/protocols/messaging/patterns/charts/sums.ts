@@ -2,7 +2,7 @@
 import type { ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
-import type { TextRef } from '../../../../core/model/presentation/view.ts';
+import type { TextRef } from '../../../../core/model/presentation/process-view.ts';
 import { configOf } from '../../../shared/folds/access.ts';
 import { encodeRecord, encodings, recordOf } from '../encoding.ts';
 import { patterns } from '../protocol.ts';

@@ -5,7 +5,7 @@ import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { designatedRouter } from '../../scenarios/designated-router.ts';
 import { at, notes, received, run, violations, type Run } from '../../../../dev/testing/run.ts';
 import { network, stateOf } from '../../testing/network.ts';
-import { linkStateView } from '../panels.ts';
+import { linkStatePresenter } from '../panels.ts';
 import { findLsaRecord } from '../records.ts';
 import type { Message } from '../state.ts';
 
@@ -165,7 +165,7 @@ test.each([
   [4.5, 'Full/BDR'],
   [23.5, 'Full/DR'],
 ])('at %s s the table of R1 has R4 as %s, before a Hello of R4 says so', (seconds, phase) => {
-  const panels = linkStateView.panels(stateOf(run(designatedRouter, seconds * SECOND), 'R1'));
+  const panels = linkStatePresenter.panels(stateOf(run(designatedRouter, seconds * SECOND), 'R1'));
   const rows = panels.flatMap((panel) => (panel.kind === 'table' && panel.id === 'neighbours' ? panel.rows : []));
   expect(rows.find(({ cells }) => cells[0]!.value === 'R4')!.cells[1]!.value).toBe(phase);
 });

@@ -1,6 +1,6 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { listIn } from '../../../core/util/json.ts';
-import { balanceAppearance } from '../../balancing/balance/view.ts';
+import { balanceAppearance } from '../../balancing/balance/appearance.ts';
 import type { Message } from './state.ts';
 import { notes } from './notes.ts';
 import { isServed, outcomeOf } from './outcome.ts';

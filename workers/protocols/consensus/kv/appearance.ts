@@ -1,6 +1,6 @@
 import type { Json } from '../../../core/util/json.ts';
 import type { Ask, ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
-import type { View } from '../../../core/model/presentation/view.ts';
+import type { ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { client, server } from '../nodes.ts';
 import type { Message, Operation, Request } from './state.ts';
 import { operationText } from './store.ts';
@@ -19,7 +19,7 @@ function operationAsk(
   return {
     id,
     fields,
-    offered: ({ glyph }: View) => glyph === 'client',
+    offered: ({ glyph }: ProcessView) => glyph === 'client',
     request: (values): Request => ({ kind: 'operation', operation: operation(values) }),
   };
 }

@@ -6,7 +6,7 @@ import type { LinkId, NodeId } from '../topology.ts';
 export type Version = readonly [item: string, version: number];
 
 /** A small summary of a process's state, with only what the page draws. It is sent to the page with each event. */
-export type View = {
+export type ProcessView = {
   /**
    * The kind of node to draw, as a key of `ProtocolAppearance.nodes`. If the protocol has no such key, the node is
    * drawn as a lower protocol layer on the same node specifies.
@@ -19,7 +19,7 @@ export type View = {
    */
   readonly role?: string;
   /**
-   * A running timer, drawn as a ring around the node. The kernel adds the ring for the timer that `ProtocolView.ring`
+   * A running timer, drawn as a ring around the node. The kernel adds the ring for the timer that `Presenter.ring`
    * names.
    */
   readonly ring?: Ring;

@@ -1,5 +1,5 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
-import type { Version } from '../../../core/model/presentation/view.ts';
+import type { Version } from '../../../core/model/presentation/process-view.ts';
 import { versionOf } from './versions.ts';
 import type { Message, Request } from './state.ts';
 import { notes } from './notes.ts';

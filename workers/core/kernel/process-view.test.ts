@@ -9,7 +9,7 @@ import { KeyframeStore } from '../tape/keyframes.ts';
 import { recordChunk } from '../tape/event-chunk.ts';
 import { Tape } from '../tape/tape.ts';
 
-const ringing: ProtocolEntry = { ...courierEntry, view: { ...courierEntry.view, ring: () => 't' } };
+const ringing: ProtocolEntry = { ...courierEntry, presenter: { ...courierEntry.presenter, ring: () => 't' } };
 const timer = (time: number, delay: number) => errand(time, 'a', { do: 'timer', name: 't', delay });
 
 function setup(workload: readonly WorkloadRequest[], hands: readonly Action[] = []) {

@@ -1,5 +1,5 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
-import type { Version } from '../../../core/model/presentation/view.ts';
+import type { Version } from '../../../core/model/presentation/process-view.ts';
 import { nodes } from '../nodes.ts';
 import type { Lsa, Message, Request } from './state.ts';
 import { notes } from './notes.ts';

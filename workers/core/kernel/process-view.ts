@@ -1,15 +1,15 @@
-/** Turns a process's state into the `View` that the page draws. */
-import type { Ring, View } from '../model/presentation/view.ts';
+/** Turns a process's state into the `ProcessView` that the page draws. */
+import type { Ring, ProcessView } from '../model/presentation/process-view.ts';
 import type { ProcessRecord } from './world.ts';
 
 /**
  * What the page draws for a process, including the countdown ring of a timer.
  * @returns null while the process is not running
  */
-export function processView(process: ProcessRecord): View | null {
+export function processView(process: ProcessRecord): ProcessView | null {
   const { state } = process;
   if (state === undefined) return null;
-  const shown = process.entry.view;
+  const shown = process.entry.presenter;
   const timer = shown.ring?.(state) ?? null;
   const ring = timer === null ? null : ringOf(process, timer);
   return ring === null ? shown.project(state) : { ...shown.project(state), ring };

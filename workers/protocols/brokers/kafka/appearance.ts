@@ -1,11 +1,11 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { deliveryNotes } from '../delivery/notes.ts';
-import type { View } from '../../../core/model/presentation/view.ts';
+import type { ProcessView } from '../../../core/model/presentation/process-view.ts';
 import { requestLabel } from '../requests.ts';
 import type { Message } from './messages.ts';
 import { notes } from './notes.ts';
 
-function isMember({ glyph, numbers }: View): boolean {
+function isMember({ glyph, numbers }: ProcessView): boolean {
   return glyph === 'consumer' && numbers['left'] !== 1;
 }
 
