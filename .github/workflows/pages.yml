@@ -16,6 +16,8 @@ concurrency:
 jobs:
   test:
     uses: ./.github/workflows/test.yml
+    with:
+      all-scenarios: true
 
   build:
     needs: test

@@ -5,6 +5,11 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      all-scenarios:
+        description: Test every built-in scenario, and not a sample.
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -17,7 +22,10 @@ jobs:
   test:
     name: ${{ matrix.name }}
     runs-on: ${{ matrix.os || 'ubuntu-latest' }}
-    timeout-minutes: 90
+    timeout-minutes: ${{ inputs.all-scenarios && 360 || 90 }}
+    env:
+      NETSPLIT_SCENARIOS: ${{ (inputs.all-scenarios || matrix.name == 'fidelity') && 'all' || 'sample' }}
+      NETSPLIT_SCREENS: ${{ inputs.all-scenarios && 'all' || '' }}
     strategy:
       fail-fast: false
       matrix:

@@ -62,11 +62,6 @@ test('npm starts it as the command netsplit', () => {
   expect(npm(folder, 'exec', '--offline', '--', 'netsplit', '--version')).toMatch(/\d+\.\d+\.\d+/);
 });
 
-test('the path of the command in release 0.3.0 still starts it', () => {
-  const released = path.join(folder, 'node_modules/netsplit/workers/dev/tools/netsplit.js');
-  expect(spawnSync(process.execPath, [released, '--version'], { encoding: 'utf8' }).stdout).toMatch(/\d+\.\d+\.\d+/);
-});
-
 test('it runs a scenario, and writes the tape where it was started', () => {
   expect(netsplit('run', 'raft-chaos', '--events', '200', '--tape', 'tape.jsonl')).toMatchObject({
     status: 0,

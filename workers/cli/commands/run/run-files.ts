@@ -1,7 +1,6 @@
 /** The files into which a run is written while it goes on. */
 import type { CaptureForm } from '../../../service/contract.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { Registry } from '../../../core/model/protocol.ts';
 import { RECORDING_VERSION } from '../../../core/model/recording.ts';
 import { fileWriter } from '../../../io/packets/capture.ts';
 import type { FileWriter } from '../../../io/packets/file-writer.ts';
@@ -27,21 +26,14 @@ export function outputsOf(options: FileOptions): { readonly [option: string]: st
 
 const lineOf = (value: unknown): Uint8Array => Buffer.from(`${JSON.stringify(value)}\n`);
 
-/** A view with the fields that earlier releases wrote. `hearsay` was the name of `gossip` before 1.0.0. */
-function viewOnTape({ process, view, state }: TapeEvent, registry: Registry): object | undefined {
-  if (!view || state === undefined) return undefined;
-  const entry = registry.find(({ protocol }) => protocol.name === process);
-  return { ...view, hearsay: view.gossip, ...entry?.presenter.tapeOnly?.(state) };
-}
-
 /** Every event as a line of JSON. */
-function tapeFormat({ scenario, registry, interventions }: Setup, hasStates: boolean): FileWriter {
+function tapeFormat({ scenario, interventions }: Setup, hasStates: boolean): FileWriter {
   const writer = {
     isEmpty: true,
     begin: () => [lineOf({ netsplit: RECORDING_VERSION, scenario, seed: scenario.seed, interventions })],
     take(event: TapeEvent) {
       writer.isEmpty = false;
-      return [lineOf({ ...event, view: viewOnTape(event, registry), state: hasStates ? event.state : undefined })];
+      return [lineOf({ ...event, state: hasStates ? event.state : undefined })];
     },
     end: () => [],
   };

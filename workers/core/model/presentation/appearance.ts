@@ -232,8 +232,6 @@ export const STORY_WEIGHT = 30;
  */
 export interface Presenter<State, Message, Request = Json> extends ProtocolAppearance<Message, Request> {
   readonly project: (state: State) => ProcessView;
-  /** The fields of `view` that the page no longer draws. Scripts read them, so `run --tape` still writes them. */
-  readonly tapeOnly?: (state: State) => object;
   /** The name of the timer whose countdown is drawn as a ring around the node, if any. */
   readonly ring?: (state: State) => string | null;
   readonly panels: (state: State) => readonly Panel[];

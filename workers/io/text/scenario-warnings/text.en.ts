@@ -112,8 +112,6 @@ export const texts = {
   'warning.transport-without-parts': '"transport" has no effect: it concerns the calls between "parts".',
   'warning.haproxy-queue':
     'If a server fails while requests wait for room, the real HAProxy may give out the free places in another order. Single requests then wait longer or shorter.',
-  'warning.no-retry-budget':
-    '{node} has “retryBudget: 0”, which means no limit on retries. Up to Netsplit 0.3.0 it meant three at once: “retriesMax: 3” gives that, and “retriesMax: 0” confirms no limit.',
   'warning.messages-with-loss':
     'Links lose packets. Calls are sent again, but without the shrinking window of TCP, so delays come out too short, p99 most. "transport: tcp" simulates it.',
   'warning.messages-too-large':

@@ -96,8 +96,6 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.transport-without-parts': '"transport" 只管 "parts" 之间的调用，在这里不起作用。',
   'warning.haproxy-queue':
     '请求排队期间若有服务器出故障，真实的 HAProxy 分配空位的顺序可能不同，个别请求的等待时间会有出入。',
-  'warning.no-retry-budget':
-    '{node} 的“retryBudget: 0”表示不限制重试。在 Netsplit 0.3.0 及以前，它表示同时最多三个重试：写“retriesMax: 3”可得到原来的结果，写“retriesMax: 0”则确认不限制。',
   'warning.messages-with-loss':
     '链路会丢包。调用会重传，但没有模拟 TCP 窗口的收缩，时延会偏低，p99 尤其明显。用 "transport: tcp" 可以如实模拟。',
   'warning.messages-too-large':

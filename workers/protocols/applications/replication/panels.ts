@@ -8,14 +8,6 @@ import { tablePanel, numberColumn, nodeColumn } from '../../shared/tables.ts';
 
 /** The number of log entries shown in the inspector. */
 const LISTED = 40;
-const STRIP_LENGTH = 8;
-
-function tapeOnly(state: State): Pick<ProcessView, 'strip'> {
-  if (state.role === 'monitor' || state.role === 'client') return {};
-  const { log, applied } = state;
-  const last = slice(log, Math.max(0, log.length - STRIP_LENGTH), STRIP_LENGTH);
-  return { strip: { length: log.length, committed: applied, terms: last.map((entry) => entry.timeline) } };
-}
 
 function project(state: State): ProcessView {
   if (state.role === 'monitor') {
@@ -87,4 +79,4 @@ function panels(state: State): readonly Panel[] {
   return [...(state.received.length === 0 ? [] : [receivedPanel(state)]), logPanel(state), rowsPanel(state)];
 }
 
-export const replicationPresenter: Presenter<State, Message> = { ...replicationAppearance, project, tapeOnly, panels };
+export const replicationPresenter: Presenter<State, Message> = { ...replicationAppearance, project, panels };

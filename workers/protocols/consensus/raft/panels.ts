@@ -176,7 +176,6 @@ function votesPanel({ votes, configuration: { voters, votersOld } }: State): Pan
 export const raftPresenter: Presenter<State, Message> = {
   ...raftAppearance,
   project,
-  tapeOnly: ({ currentTerm }) => ({ badge: `T${currentTerm}` }),
   ring: (state) => (state.role === 'leader' ? null : 'election'),
   panels(state) {
     return [

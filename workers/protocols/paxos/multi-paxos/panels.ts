@@ -31,7 +31,6 @@ function project(state: State): ProcessView {
 export const multiPaxosPresenter: Presenter<State, Message> = {
   ...multiPaxosAppearance,
   project,
-  tapeOnly: ({ ballot }) => ({ badge: `B${ballot}` }),
   ring: ({ role }) => (role === 'leader' ? null : 'election'),
   panels: (state) => [
     fieldsPanel('state', 'multi-paxos.panel.state', [

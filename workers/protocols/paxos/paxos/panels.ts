@@ -93,12 +93,6 @@ function ballotPanel({ promises, accepts, wish }: ServerState): Panel {
 export const paxosPresenter: Presenter<State, Message, Request> = {
   ...paxosAppearance,
   project,
-  tapeOnly(state) {
-    if (state.role === 'client' || !isInBallot(state)) return {};
-    const { majority, promises } = state;
-    const quorum = majority.length > 0 ? majority : promises.map(({ from }) => from);
-    return { quorum, isQuorumPast: promises.length < majority.length };
-  },
   panels(state) {
     if (state.role === 'client') return [];
     return [knowledgePanel(state), ...(isInBallot(state) ? [ballotPanel(state)] : [])];

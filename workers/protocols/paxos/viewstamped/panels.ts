@@ -41,7 +41,6 @@ function project(state: State): ProcessView {
 export const viewstampedPresenter: Presenter<State, Message> = {
   ...viewstampedAppearance,
   project,
-  tapeOnly: ({ role, view }) => ({ badge: role === 'recovering' ? '?' : `V${view}` }),
   ring: ({ role }) => (role === 'backup' || role === 'view-change' ? 'election' : null),
   panels: (state) => [
     fieldsPanel('state', 'viewstamped.panel.state', [

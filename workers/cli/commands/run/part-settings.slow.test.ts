@@ -1,15 +1,13 @@
-// Command lines that worked with earlier releases still do, or say what has changed.
-import { readFileSync } from 'node:fs';
+// Settings and switches that a system takes on the command line.
 import { describe, expect, test } from 'vitest';
-import { say, temporaryFile } from '../testing/terminal.ts';
+import { say, temporaryFile } from '../../testing/terminal.ts';
 
 async function run(scenario: string, ...more: string[]) {
   const name =
     scenario.includes('parts:') || scenario.includes('run:') ? temporaryFile('scenario.yaml', scenario) : scenario;
   const { out, error } = await say(['run', name, '--json', ...more]);
   if (out === '') throw new Error(error);
-  const summary = JSON.parse(out);
-  return { ...summary, codes: summary.warnings.map(({ code }: { code: string }) => code) };
+  return JSON.parse(out);
 }
 
 describe('a part with measured steps, as a trace gives it', () => {
@@ -82,33 +80,4 @@ describe('a system', () => {
     expect(drops.connection).toBeGreaterThan(5);
     expect((await run(crashed)).drops).toEqual(drops);
   });
-});
-
-test.each([
-  (more: string) =>
-    `parts: { users: { is: clients, calls: lb }, lb: { is: balancer, retries: 2, calls: api, ${more} }, api: service }`,
-  (more: string) => `nodes: [c, lb, s]\nrun: { balance: { balancers: lb, servers: s, attempts: 3, ${more} } }`,
-])('a balancer says what retryBudget: 0 means now, unless retriesMax is given (%#)', async (fileWith) => {
-  const warningsWith = async (more: string) => (await run(fileWith(more), '--until', '0s')).warnings;
-  expect(await warningsWith('retryBudget: 0')).toEqual([
-    { code: 'no-retry-budget', text: expect.stringMatching(/^lb .*retriesMax: 3/) },
-  ]);
-  expect(await warningsWith('retryBudget: 0, retriesMax: 0')).toEqual([]);
-});
-
-test('a recording of 0.3.0 with a delayed packet and a restart says why it plays differently, and one of today does not', async () => {
-  const file = 'workers/io/fixtures/release-0.3/delayed-then-restart.recording.json';
-  const replayed = JSON.parse((await say(['replay', file, '--json'])).out);
-  expect([replayed.changed, (await run(file)).codes]).toEqual([['network'], ['network-changed']]);
-  const today = readFileSync(file, 'utf8').replace(replayed.recorded, replayed.digest);
-  expect((await run(temporaryFile('today.json', today))).codes).toEqual([]);
-});
-
-test.each(['0.1', '0.2'])('a shard of a hunt of %s.0 is merged with the recording of its failure', async (release) => {
-  const file = `workers/io/fixtures/release-${release}/hunt-shard.json`;
-  const { violations, recording } = JSON.parse(readFileSync(file, 'utf8'));
-  const { netsplit: _version, ...written } = recording;
-  const { status, out, error } = await say(['hunt', '--json', '--merge', file]);
-  expect([status, error]).toEqual([1, '']);
-  expect(JSON.parse(out)).toMatchObject({ violations, recording: written });
 });
