@@ -45,6 +45,7 @@ test('a cheaper link changes Dijkstra’s result at the same step', async ({ pag
   await goToStep(page, 5);
   const table = page.locator('.stageview');
   await expect(table).toContainText('3, y');
+  await expect(table.getByRole('columnheader').last()).toBeInViewport({ ratio: 0.99 });
   await page.getByRole('slider', { name: 'Cost of u–w' }).press('Home');
   await expect(table).not.toContainText('3, y', WORK);
   await expect(page.locator('.face.settled')).toHaveCount(6);
