@@ -23,7 +23,7 @@ A reader that stops early, as \`| head -1\` does, changes no status: the command
 
 ## Checks
 
-**An [expectation](metrics.md#expectations) is met only if it was checked, and holds.** Wherever a command has expectations, an incomplete check gives status 1, and standard error says why. For example:
+**An [expectation](expectations.md) is met only if it was checked, and holds.** Wherever a command has expectations, an incomplete check gives status 1, and standard error says why. For example:
 
 | command | fails because |
 | --- | --- |
@@ -33,7 +33,7 @@ A reader that stops early, as \`| head -1\` does, changes no status: the command
 | \`weak-spots design.yaml\` | a failure could not be tested |
 | \`hunt --merge 1.json\` | a shard is missing |
 
-A share or a percentile needs [enough requests](metrics.md#enough-requests), for which further seeds run.
+A share or a percentile needs [enough requests](expectations.md#enough-requests), for which further seeds run.
 
 \`--strict\` adds that there must be something to check: a system needs \`expect\`. It also applies the rule above where there are no expectations, as to an invariant without a verdict, or to the lines that \`check\` leaves out.
 
@@ -74,7 +74,7 @@ With \`--json\`, standard output is one JSON document and nothing else. Simulate
 | command | fields |
 | --- | --- |
 | \`list\` | a list of \`id\`, \`family\`, \`title\`, \`protocols\`, \`bugs\` |
-| \`run\` | \`scenario\`, \`seed\`, \`events\`, \`time\`, \`digest\` (SHA-256 of all events, the same in every browser and in Node), \`violations\` (\`invariant\`, \`event\`, \`time\`), \`losses\` (the same, where the system as it is set does not promise what the invariant says), \`headline\` (\`delayMeanMs\`, \`delayP50Ms\`, \`delayP95Ms\`, \`delayP99Ms\`, \`throughputPerS\`, \`reliability\`, \`offered\`, \`done\`, \`failed\`, \`overdue\`, \`pending\`, \`state\`: see [Live metrics](metrics.md)), \`groups\` (the same for each group), \`outages\` (\`from\`, \`to\`, \`failed\`, \`late\`, \`groups\`, \`after\`: an intervention's id), \`conditions\` (see [Conditions](conditions.md)), \`bottleneck\`, \`parts\` and \`places\` (of a system), \`expectations\` (\`text\`, \`value\`, \`met\`; \`sample\`: the \`count\` of requests in so many \`seeds\`, and those \`needed\`; \`incomplete\`: why one that holds is not met), \`metrics\`, \`drops\` (by reason), \`warnings\` (\`code\`, \`text\`: also said on standard error before the run; they change no exit status), \`halted\` (true where an error has ended the run, so an empty \`violations\` is no verdict) |
+| \`run\` | \`scenario\`, \`seed\`, \`events\`, \`time\`, \`digest\` (SHA-256 of all events, the same in every browser and in Node), \`violations\` (\`invariant\`, \`event\`, \`time\`; a state that stays wrong is listed once), \`losses\` (the same, where the system as it is set does not promise what the invariant says), \`headline\` (\`delayMeanMs\`, \`delayP50Ms\`, \`delayP95Ms\`, \`delayP99Ms\`, \`throughputPerS\`, \`reliability\`, \`offered\`, \`done\`, \`failed\`, \`overdue\`, \`pending\`, \`state\`: see [Live metrics](metrics.md)), \`groups\` (the same for each group), \`outages\` (\`from\`, \`to\`, \`failed\`, \`late\`, \`groups\`, \`after\`: an intervention's id), \`conditions\` (see [Conditions](conditions.md)), \`bottleneck\`, \`parts\` and \`places\` (of a system), \`expectations\` (\`text\`, \`value\`, \`met\`; \`sample\`: the \`count\` of requests in so many \`seeds\`, and those \`needed\`; \`incomplete\`: why one that holds is not met), \`metrics\`, \`drops\` (by reason), \`warnings\` (\`code\`, \`text\`: also said on standard error before the run; they change no exit status), \`halted\` (true where an error has ended the run, so an empty \`violations\` is no verdict) |
 | \`routes\` | \`nodes\`, \`routes\` (\`from\`, \`to\`, \`cost\`, \`next\`: all next hops of equal cost, \`path\`), \`events\`, \`time\`, \`messages\`, \`warnings\` |
 | \`hunt\` | \`hunt\` (the version of this document), what was tried (\`scenario\`, \`of\`: its SHA-256 with all settings, \`bugs\`, \`faults\`, \`seeds\`, \`shards\` of \`shardCount\`), \`tried\`, \`fine\`, \`violations\` (\`seed\`, \`invariant\`, \`event\`, \`time\`), \`unknown\`, \`halted\`, \`seconds\`, \`seedsPerSecond\`, \`recording\` and \`story\` of the first failure |
 | \`sweep\` | \`points\` (\`settings\`; \`metrics\`, each with \`mean\`, \`median\`, \`min\` and \`max\` over the seeds, or null; the numbers of \`runs\` and of \`unsteady\` ones), \`runs\` (\`point\`: an index into \`points\`, \`seed\`, \`metrics\`, \`steady\`, \`violation\`, \`halted\`, \`missed\`, \`gaps\`; \`pooled\`: the verdicts for which further seeds ran), \`expectations\` (\`text\`, \`met\`, \`metAt\`, \`lastMet\`), \`warnings\`, and what was asked: \`axes\`, \`metrics\`, \`seeds\`, \`until\`, \`warmUp\`, \`shards\` of \`shardCount\`. See [Sweeps](sweeps.md) |

@@ -17,11 +17,19 @@ test.each(scenarios)('a scenario in $file runs', async ({ text }) => {
   expect({ status, error }).toEqual({ status: 0, error: '' });
 });
 
-test.each(['docs/metrics.md', 'docs/systems.md'])('the first example of %s prints what follows it', async (page) => {
+test.each([
+  ['docs/metrics.md', 'run'],
+  ['docs/systems.md', 'run'],
+  ['docs/conditions.md', 'run'],
+  ['docs/bottlenecks.md', 'run'],
+  ['docs/expectations.md', 'run'],
+  ['docs/answers.md', 'try'],
+])('the first example of %s prints what follows it', async (page, command) => {
   const [scenario, printed] = ['yaml', 'text'].map(
     (language) => blocksOf(language).find(({ file }) => file === page)!.text,
   );
-  expect((await say(['run', temporaryFile('outage.yaml', scenario!)])).out).toContain(printed);
+  const { out } = await say([command, temporaryFile('example.yaml', scenario!)]);
+  for (const paragraph of printed!.split('\n\n')) expect(out).toContain(paragraph);
 });
 
 test('a retry leaves as many failures as docs/systems.md says', async () => {
