@@ -1,21 +1,23 @@
 // Each picture is set up in English, and then taken in both languages.
 import { writeFile } from 'node:fs/promises';
-import type { Locator, Page } from 'playwright/test';
+import type { Page } from 'playwright/test';
 import {
   button,
   cutByScissors,
   drawer,
   goTo,
+  link,
   node,
   openGallery,
   openScenario,
+  placeOnLink,
   settle,
   untilOpened,
   visit,
   WORK,
 } from '../support/person.ts';
 import { expect, test, withoutMotion } from '../support/test.ts';
-import { encodeGif, takeSlide, type Slide } from './slides.ts';
+import { Film } from './film.ts';
 
 /** The language is changed in the stored preferences. */
 const preferences = {
@@ -69,30 +71,6 @@ async function choose(page: Page, item: string): Promise<void> {
   await page.getByRole('menuitem', { name: item }).click();
 }
 
-async function animation(
-  page: Page,
-  name: string,
-  [from, to, seconds]: readonly [string, string, string],
-): Promise<void> {
-  await choose(page, 'Export animation');
-  await page.getByLabel(/^From /).fill(from);
-  await page.getByLabel(/^To /).fill(to);
-  await page.getByLabel('Length').fill(seconds);
-  await inEachLanguage(page, async (suffix) => {
-    await expect(page.getByRole('progressbar')).toBeHidden();
-    const download = page.waitForEvent('download', { timeout: 0 });
-    await page.getByRole('dialog').locator('[type=submit]').click();
-    await (await download).saveAs(`docs/pictures/${name}${suffix}.gif`);
-  });
-}
-
-/** A window in which the stage has the size of a picture in the README. */
-async function openAlone(page: Page, scenario: string, where: string): Promise<void> {
-  await page.setViewportSize({ width: 900, height: 890 });
-  await openScenario(page, scenario, where);
-  await page.keyboard.press('Escape');
-}
-
 async function partition(page: Page, ...side: readonly string[]): Promise<void> {
   await button(page, 'Partition').click();
   for (const label of side) await page.getByRole('checkbox', { name: label }).check();
@@ -100,46 +78,41 @@ async function partition(page: Page, ...side: readonly string[]): Promise<void> 
   await settle(page);
 }
 
-/** A slide of the focused button, one of each key step that follows from it, and one of the answer. */
-async function filmAction(page: Page, action: Locator, answer: string, stepSeconds: number): Promise<Slide[]> {
-  await action.focus();
-  await settle(page);
-  const slides = [await takeSlide(page, 2)];
-  await action.dispatchEvent('click');
-  await expect(page.locator('.keyanswer')).toContainText(answer, WORK);
-  await settle(page);
-  const steps = await page.locator('.keylist li > button').all();
-  for (const step of steps) {
-    await step.dispatchEvent('click');
-    await settle(page);
-    slides.push(await takeSlide(page, step === steps.at(-1) ? 3 : stepSeconds));
-  }
-  return slides;
-}
+for (const suffix of ['', '.zh-CN']) {
+  test.describe(() => {
+    test.use({ ...withoutMotion, viewport: { width: 960, height: 540 } });
 
-test.describe(() => {
-  test.use(withoutMotion);
-
-  for (const suffix of ['', '.zh-CN']) {
-    test(`README${suffix}: a link is cut, and a ping is followed around it`, async ({ page }) => {
-      await openScenario(page, 'routing-abilene');
+    test(`README${suffix}: a slider is dragged, a link is cut, and a step is taken`, async ({ page }) => {
+      await visit(page, '#/routing-textbook?lesson=shortest-paths');
+      await button(page, 'Go to step 5 of the lesson').click();
+      await settle(page);
+      const onLink = await placeOnLink(link(page, 'x–y'), 0.3);
       if (suffix) await switchToChinese(page);
-      const cut = await filmAction(page, page.locator('button.suggestion'), '38.7', 1.5);
-      const ping = await filmAction(page, page.locator('button.sendrequest'), '77.2', 0.6);
-      await writeFile(`docs/pictures/key-steps${suffix}.gif`, await encodeGif(page, [...cut, ...ping]));
+      const next = button(page, /^(Next|下一步)$/);
+      const slider = (await page.getByRole('slider').first().boundingBox())!;
+      const onSlider = (share: number) => ({ x: slider.x + share * slider.width, y: slider.y + slider.height / 2 });
+
+      const film = new Film(page, { x: 520, y: 380 });
+      await film.hold(1.5);
+      await film.drag(onSlider(0.5), [0.39, 0.28, 0.17, 0.06].map(onSlider));
+      await film.hold(2);
+      await film.click(next);
+      await film.hold(2);
+      await film.click(onLink);
+      await film.click(
+        page
+          .locator('.lessontask')
+          .getByRole('button', { name: /^(Cut|切断)/ })
+          .first(),
+      );
+      await expect(page.locator('.lessontask').getByRole('status')).toHaveText(/Done|做到了/, WORK);
+      await film.hold(2);
+      await film.click(next);
+      await film.hold(3);
+      await writeFile(`docs/pictures/course${suffix}.gif`, await film.toGif());
     });
-  }
-});
-
-test('README: load balancing', async ({ page }) => {
-  await openAlone(page, 'balance-unequal', '3 s');
-  await animation(page, 'balancing', ['3 s', '3.2 s', '4']);
-});
-
-test('README: Kafka', async ({ page }) => {
-  await openAlone(page, 'broker-partitions', '1 s');
-  await animation(page, 'kafka', ['1 s', '1.4 s', '4']);
-});
+  });
+}
 
 test('start', async ({ page }) => {
   await visit(page, '?paused');
@@ -218,6 +191,14 @@ test('write an algorithm', async ({ page }) => {
 });
 
 test('teach', async ({ page }) => {
+  await visit(page, '?present#/balance-turns');
+  await button(page, /^Go to step/)
+    .last()
+    .click();
+  await screenshot(page, 'present');
+});
+
+test('take the course', async ({ page }) => {
   await visit(page, '#/raft-election?lesson=who-leads');
   await button(page, 'Go to step 3 of the lesson').click();
   await expect(page.getByRole('radio').first()).toBeVisible();

@@ -5,6 +5,9 @@ import shared from '../../playwright.config.ts';
 import { options } from './sheet-options.ts';
 
 const servers = options.url ? [] : [shared.webServer!].flat();
+// Hinted letters stand at uneven distances once Present has scaled them.
+const browser = shared.use!.launchOptions!;
+const launchOptions = { ...browser, args: [...browser.args!, '--font-render-hinting=none'] };
 
 export default defineConfig({
   ...shared,
@@ -12,6 +15,11 @@ export default defineConfig({
   testMatch: '*.pictures.ts',
   outputDir: '../../build/pictures',
   reporter: [['list']],
-  use: { ...shared.use, viewport: { width: 1280, height: 720 }, ...(options.url && { baseURL: options.url }) },
+  use: {
+    ...shared.use,
+    launchOptions,
+    viewport: { width: 1280, height: 720 },
+    ...(options.url && { baseURL: options.url }),
+  },
   webServer: servers.map((server) => ({ ...server, cwd: path.join(import.meta.dirname, '../..') })),
 });

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
+import { course } from '../../protocols/course.ts';
 import { root } from '../testing/sources.ts';
 import { blocksOf } from './testing/examples.ts';
 
@@ -20,14 +21,8 @@ function run(name: string, expectedStatus = 0): string {
   return stdout + stderr;
 }
 
-function expectQuotedRate(output: string): void {
-  const rate = /about ([\d.]+) requests a second/.exec(output)?.[1];
-  expect(english).toContain(`about ${rate} requests a second`);
-  expect(chinese).toContain(`约每秒 ${rate} 个请求`);
-}
-
 test('both languages have the commands that are tested here, and no others', () => {
-  expect([...commands.keys()]).toEqual(['weak-spots', 'compare', 'report', 'show', 'hunt', 'maelstrom']);
+  expect([...commands.keys()]).toEqual(['weak-spots', 'report', 'hunt', 'maelstrom']);
   for (const text of [english, chinese]) expect(commandsIn(text)).toEqual([...commands.values()]);
 });
 
@@ -39,6 +34,11 @@ test.each([
   expect(read(page)).toContain(read(example));
 });
 
+test('both languages count the lessons of the course', () => {
+  expect(english).toContain(`${course.length} short lessons`);
+  expect(chinese).toContain(`${course.length} 节短课`);
+});
+
 test('weak-spots prints the quoted table and fix', () => {
   const quoted = blocksOf('text').find(({ file }) => file === 'README.md')!.text;
   const output = run('weak-spots');
@@ -46,19 +46,11 @@ test('weak-spots prints the quoted table and fix', () => {
   expect(chinese).toContain(quoted);
 });
 
-test('compare says that the timeout has fixed the hang of ads', () => {
-  expect(run('compare')).toMatch(/fixed.*ads hangs|ads hangs.*fixed/);
-});
-
 test('the report has the quoted capacity', () => {
   expect(run('report')).toContain('db is the limit');
-  expectQuotedRate(read('build/report.html'));
-});
-
-test('the model of the trace gives way at pay, at the quoted load', () => {
-  const output = run('show');
-  expect(output).toContain('(pay.workers=2) gives way first');
-  expectQuotedRate(output);
+  const rate = /about ([\d.]+) requests a second/.exec(read('build/report.html'))?.[1];
+  expect(english).toContain(`about ${rate} requests a second`);
+  expect(chinese).toContain(`约每秒 ${rate} 个请求`);
 });
 
 test('hunt finds two leaders in the election', () => {

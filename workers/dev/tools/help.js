@@ -7,7 +7,7 @@ import { root } from './sources.js';
 
 const docs = path.join(root, 'docs');
 
-/** Only the README shows the animations, which would double what is kept offline. */
+/** Only the README shows the animations, so they need not be kept offline. */
 const isLeftOut = /\.gif$/;
 
 /**

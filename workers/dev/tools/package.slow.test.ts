@@ -152,7 +152,7 @@ test('every link of its documents leads to a file that it has', () => {
 });
 
 test('packing leaves the README of the checkout as it was', () => {
-  expect(readFileSync(path.join(checkout, 'README.md'), 'utf8')).toContain('](docs/pictures/key-steps.gif)');
+  expect(readFileSync(path.join(checkout, 'README.md'), 'utf8')).toContain('](docs/pictures/course.gif)');
 });
 
 describe('the commands in the documents run as they are written, with fewer seeds', () => {
