@@ -24,16 +24,18 @@ async function encodeInTab({ frames, size }: { frames: readonly Frame[]; size: o
   const context = Object.assign(document.createElement('canvas'), size).getContext('2d')!;
   const encoder = gif.gifEncoder(context);
   const arrow = new Path2D('M0 0V24L6 18.5L10 28L14.5 26L10.5 17H18Z');
-  const halo = new Path2D('M-18 0a18 18 0 1 0 36 0a18 18 0 1 0 -36 0');
   for (const { png, seconds, pointer, isPressed } of frames) {
     const image = Object.assign(new Image(), { src: `data:image/png;base64,${png}` });
     await image.decode();
     context.resetTransform();
     context.drawImage(image, 0, 0);
     context.translate(pointer.x, pointer.y);
+    context.beginPath();
+    context.arc(0, 0, isPressed ? 18 : 0, 0, 2 * Math.PI);
     context.fillStyle = '#0a66d655';
-    if (isPressed) context.fill(halo);
+    context.fill();
     Object.assign(context, { fillStyle: 'black', strokeStyle: 'white', lineWidth: 1.5, lineJoin: 'round' });
+    // oxlint-disable-next-line unicorn/no-array-fill-with-reference-type -- a canvas, not an array
     context.fill(arrow);
     context.stroke(arrow);
     await encoder.add(seconds);
