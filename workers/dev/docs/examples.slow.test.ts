@@ -23,12 +23,13 @@ test.each([
   ['docs/conditions.md', 'run'],
   ['docs/bottlenecks.md', 'run'],
   ['docs/expectations.md', 'run'],
+  ['docs/following.md', 'run --follow slowest'],
   ['docs/answers.md', 'try'],
 ])('the first example of %s prints what follows it', async (page, command) => {
   const [scenario, printed] = ['yaml', 'text'].map(
     (language) => blocksOf(language).find(({ file }) => file === page)!.text,
   );
-  const { out } = await say([command, temporaryFile('example.yaml', scenario!)]);
+  const { out } = await say([...command.split(' '), temporaryFile('example.yaml', scenario!)]);
   for (const paragraph of printed!.split('\n\n')) expect(out).toContain(paragraph);
 });
 
