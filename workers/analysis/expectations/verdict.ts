@@ -1,6 +1,7 @@
 /** The verdict on the expectations of a run that has ended. "Met" means that one was checked, and holds. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { isOfRealProcesses } from '../../core/kernel/protocols.ts';
+import type { Setup } from '../../core/kernel/world.ts';
 import { judgeExpectations, parseExpectation, type JudgedExpectation } from '../../core/model/expectation.ts';
 import { SATURATED } from '../../core/model/presentation/system.ts';
 import { writeDuration, type Nanoseconds } from '../../core/model/time.ts';
@@ -18,16 +19,24 @@ export type Verdict = { readonly expectations: JudgedExpectation[]; readonly gap
 export const isSimulated = ({ setup }: Kernel): boolean =>
   !isRecorded(setup) && !isOfRealProcesses(setup.scenario, setup.registry);
 
-function* runToEnd(subject: Runnable, end: End, actions = subject.scenario.interventions): Pausable<Kernel> {
-  const kernel = kernelOf(subject, actions, { isUnwatched: true });
+function* runToEnd(
+  subject: Runnable,
+  end: End,
+  actions = subject.scenario.interventions,
+  changes?: Partial<Setup>,
+): Pausable<Kernel> {
+  const kernel = kernelOf(subject, actions, { isUnwatched: true, ...changes });
   while (kernel.step(nextEventBy(kernel, end))) if (kernel.world.event % PAUSE_EVENTS === 0) yield;
   yield;
   return kernel;
 }
 
-function* runSeed({ setup }: Kernel, end: End, seed: number): Pausable<SampledRun> {
+/** A further seed only adds requests to the samples of these expectations, so it computes no other figure. */
+function* runSeed({ setup }: Kernel, end: End, seed: number, expect: readonly string[]): Pausable<SampledRun> {
   const { scenario, registry, interventions } = setup;
-  const kernel = yield* runToEnd({ scenario: { ...scenario, seed }, registry }, end, interventions);
+  const metrics = expect.map((text) => parseExpectation(text)!.name);
+  const changes = { metrics, skipsSelfTests: true, skipsDiagnosis: true };
+  const kernel = yield* runToEnd({ scenario: { ...scenario, seed }, registry }, end, interventions, changes);
   const time = measuredAt(kernel, end);
   return sampleRun(kernel, time, judgeRun(kernel, time));
 }
@@ -96,7 +105,7 @@ export function* findVerdict(kernel: Kernel, end: End, isSeedGiven: boolean): Pa
   const open = isSeedGiven ? [] : own.filter((each) => each.met && isUncertain(each, run)).map(({ text }) => text);
   // A limit of events has ended this run at a time, which is what the others have to share.
   const further = end.events === Infinity ? end : { ...end, until: Math.min(end.until, time) };
-  const pooled = yield* judgeOverSeeds(open, run, (seed) => runSeed(kernel, further, seed));
+  const pooled = yield* judgeOverSeeds(open, run, (seed) => runSeed(kernel, further, seed, open));
   return {
     expectations: own.map((each) => pooled.find(({ text }) => text === each.text) ?? each),
     gaps: [...new Set([...sentencesOf(gaps), ...pooled.flatMap(({ incomplete }) => incomplete ?? [])])],

@@ -3,7 +3,6 @@
  * The kernel knows what arrives and what is lost, and retransmits at the time when Linux's TCP would have.
  */
 import { clockOf } from '../model/clock.ts';
-import type { ConnectionCounts } from '../model/packet.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../model/time.ts';
 import { emptyNumberMap, numberMapFirst, numberMapGet, numberMapRemove, numberMapSet } from '../util/number-map.ts';
 import { forgetTimer, setTimer, SOCKET_TIMER } from './timers.ts';
@@ -39,15 +38,6 @@ const OPENING_TRIES_MAX = 10;
 const OPENING_TRIES_LINEAR = 4;
 
 const trueClock = clockOf(undefined, 0);
-
-export const noConnectionCounts: ConnectionCounts = {
-  segments: 0,
-  timeouts: 0,
-  halvings: 0,
-  read: 0,
-  firstAt: null,
-  lastAt: null,
-};
 
 export function segmentsFor(bytes: number): number {
   return bytes <= SEGMENT ? 1 : Math.ceil(bytes / SEGMENT);

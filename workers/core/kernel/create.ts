@@ -6,12 +6,9 @@ import type { ProcessSpec } from '../model/scenario.ts';
 import { defaultsOf } from '../model/setting.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkSpec, NodeId, NodeSpec } from '../model/topology.ts';
-import { noConnectionCounts } from './connections.ts';
-import { EventQueue } from './event-queue.ts';
 import { nameWords } from './draws.ts';
-import { SWEEP_MIN } from './timers.ts';
-import { findNode, processNamed, schedule, scheduleRequest, type Setup, type World } from './world.ts';
-import { emptyRoster, originalOf } from '../model/members.ts';
+import { findNode, processNamed, schedule, scheduleRequest, World, type Setup } from './world.ts';
+import { originalOf } from '../model/members.ts';
 
 function processConfig(entry: ProtocolEntry, spec: ProcessSpec): Json {
   // Unlike a spread, this gives equal keys the same hidden class.
@@ -182,50 +179,9 @@ export function addLink(world: World, spec: LinkSpec, carrier: boolean): number 
  * Creates the initial simulation state, with the start of every process and the scenario's requests in the event queue.
  */
 export function createWorld(setup: Setup, folds: readonly Json[]): World {
-  const world: World = {
-    time: 0,
-    event: 0,
-    done: 0,
-    chain: 0,
-    chainFrom: 0,
-    sequence: 0,
-    postponed: 0,
-    intervention: 0,
-    breakpoints: [],
-    awaitedDrops: [],
-    halt: null,
-    nodes: [],
-    processes: [],
-    links: [],
-    nodeIndices: new Map(),
-    linkIndices: new Map(),
-    membership: 0,
-    roster: emptyRoster,
-    leaving: [],
-    pausedNodes: 0,
-    eventQueue: new EventQueue(),
-    foreground: 0,
-    requests: 0,
-    settling: 0,
-    lastForeground: 0,
-    lastDisturbance: 0,
-    settledAt: null,
-    rested: false,
-    overdue: 0,
-    passedUntil: -1,
-    sweepAt: SWEEP_MIN,
-    sent: 0,
-    dropped: 0,
-    connectionCounts: { ...noConnectionCounts },
-    steps: {},
-    storyEnd: 0,
-    drops: {},
-    lastDropped: null,
-    folds: folds.slice(),
-    ownsFold: folds.map(() => false),
-    violations: [],
-    losses: [],
-  };
+  const world = new World();
+  world.folds = folds.slice();
+  world.ownsFold = folds.map(() => false);
   const { nodes, links } = setup.scenario.topology;
   world.nodeIndices = new Map(nodes.map((node, index) => [node.id, index]));
   world.linkIndices = new Map(links.map((link, index) => [link.id, index]));

@@ -75,7 +75,8 @@ export class Folds {
     const entries = splitIntoClusters(scenario, protocolsOf(scenario, registry), setup.interventions);
     const measures = wanted === 'all' || wanted === 'metrics';
     this.#accounts = measures ? createAccounts(scenario, entries, () => this.#now!) : [];
-    this.#conditions = (measures ? entries : []).flatMap(({ conditions, protocol }) =>
+    const diagnosed = measures && !setup.skipsDiagnosis ? entries : [];
+    this.#conditions = diagnosed.flatMap(({ conditions, protocol }) =>
       conditions ? new ConditionFold(conditions, protocol.name, scenario, () => this.#now!.worldView) : [],
     );
     this.subject = headlineSubject(scenario, entries);
@@ -88,7 +89,7 @@ export class Folds {
       )
       .filter(({ metric }) => asked?.includes(metric.name) ?? true);
     this.#metricOwners = measured.map(({ owner }) => owner);
-    const system = measures ? entries.find((entry) => entry.system)?.system : undefined;
+    const system = diagnosed.find((entry) => entry.system)?.system;
     const needs = entries.find((entry) => entry.system)?.headline?.needs;
     this.#systemTimes = { window: this.subject.window, unloaded: (part) => needs!(scenario, part, 'p99') };
     this.checks = new Checks(setup, wanted === 'none' ? [] : entries);

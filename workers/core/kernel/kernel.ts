@@ -393,7 +393,7 @@ export class Kernel {
     const { world } = this;
     const process = handled.process === null ? null : world.processes[handled.process]!;
     const event: TapeEvent = recordOf(world.event++, world.time, cause, by, process?.name ?? null, handled);
-    world.passedUntil = -1;
+    world.passedUntil = -Infinity;
     const mayExtendStory = process && !this.setup.isUnwatched && world.storyEnd !== world.time;
     if (mayExtendStory && hasNotableNote(process, event)) world.storyEnd = world.time;
     this.folds.step(world, event, this.worldView);

@@ -3,6 +3,7 @@ import { clockOffset, ownTime, setClock, whenOwnTime, type ClockError } from '..
 import type { Effect } from '../model/event.ts';
 import { TIME_MAX, type Nanoseconds } from '../model/time.ts';
 import {
+  SWEEP_MIN,
   createQueueEntry,
   enqueueEntry,
   replacementEntry,
@@ -151,9 +152,6 @@ export function forgetTimers(world: World, process: ProcessRecord): void {
   for (const entry of process.timers.values()) if (counts(entry)) world.foreground--;
   process.timers = new Map();
 }
-
-/** The smallest size of the event queue at which stale timers are removed. */
-export const SWEEP_MIN = 1024;
 
 /**
  * Removes stale timers once the event queue has doubled since the last sweep. A router that resets a timer for every

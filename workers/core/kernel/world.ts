@@ -13,9 +13,9 @@ import type { Interface, ProtocolEntry, Registry, Routes } from '../model/protoc
 import type { Scenario } from '../model/scenario.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, LinkSpec, NodeId, NodeSpec } from '../model/topology.ts';
-import type { EventQueue } from './event-queue.ts';
+import { EventQueue } from './event-queue.ts';
 import type { DrawWords } from './draws.ts';
-import type { Roster } from '../model/members.ts';
+import { emptyRoster, type Roster } from '../model/members.ts';
 
 /** The inputs of a run, which never change while the kernel runs. */
 export type Setup = {
@@ -37,6 +37,8 @@ export type Setup = {
   readonly isUnwatched?: boolean;
   /** Leaves out the invariants with `isSelfTest`, unless a bug switch is on. */
   readonly skipsSelfTests?: boolean;
+  /** Leaves out the conditions and the load of a system's parts: they explain the live metrics, and change none. */
+  readonly skipsDiagnosis?: boolean;
 };
 
 /** A packet's data that stays the same over all hops. */
@@ -314,97 +316,108 @@ export type LinkRecord = {
   told: [boolean, boolean];
 };
 
+/** The smallest size of the event queue at which stale timers are removed. */
+export const SWEEP_MIN = 1024;
+
 /**
  * The whole state of a run: everything that later events depend on, and the state of its invariants, metrics and
- * charts.
+ * charts. A class, because V8 compiles the kernel again when an object literal is evaluated a second time.
  */
-export type World = {
-  time: Nanoseconds;
+export class World {
+  time: Nanoseconds = 0;
   /** Number of the next event. */
-  event: number;
+  event = 0;
   /** The number of events so far at the current virtual instant, not counting interventions. */
-  done: number;
+  done = 0;
   /**
    * Used to detect a protocol that loops while no simulated time passes. `chain` is the length of the longest causal
    * chain of events at the current instant; `chainFrom` is the number of the first event that reached this length.
    */
-  chain: number;
-  chainFrom: number;
-  sequence: number;
+  chain = 0;
+  chainFrom = 0;
+  sequence = 0;
   /** The number of entries that have had to wait for a paused node. */
-  postponed: number;
+  postponed = 0;
   /** Index of the next intervention. */
-  intervention: number;
+  intervention = 0;
   /** The filters of the active breakpoints. The array is replaced, never mutated. */
-  breakpoints: readonly string[];
+  breakpoints: readonly string[] = [];
   /** The messages that `drop-next` still waits for. The array is replaced, never mutated. */
-  awaitedDrops: readonly AwaitedMessage[];
-  halt: Halt | null;
-  nodes: NodeRecord[];
-  processes: ProcessRecord[];
-  links: LinkRecord[];
+  awaitedDrops: readonly AwaitedMessage[] = [];
+  halt: Halt | null = null;
+  nodes: NodeRecord[] = [];
+  processes: ProcessRecord[] = [];
+  links: LinkRecord[] = [];
   /** Node indices by id; for an id that was used twice, the later node. The map is replaced, never mutated. */
-  nodeIndices: ReadonlyMap<string, number>;
-  linkIndices: ReadonlyMap<string, number>;
+  nodeIndices: ReadonlyMap<string, number> = new Map();
+  linkIndices: ReadonlyMap<string, number> = new Map();
   /** Incremented whenever a node or link is added or removed; invalidates cached lists of peers. */
-  membership: number;
-  roster: Roster;
+  membership = 0;
+  roster: Roster = emptyRoster;
   /** Indices of the dismissed nodes that their protocols still need. The array is replaced, never mutated. */
-  leaving: readonly number[];
+  leaving: readonly number[] = [];
   /** The number of paused nodes. While the number is 0, the kernel skips the check for pauses. */
-  pausedNodes: number;
-  eventQueue: EventQueue;
+  pausedNodes = 0;
+  eventQueue = new EventQueue();
   /**
    * The number of queued entries that are not background work such as heartbeats. The run is quiescent once this has
    * been 0 for the duration `settling`.
    */
-  foreground: number;
+  foreground = 0;
   /**
    * The number of client requests in the event queue. They are included in `foreground`, but may be due far in the
    * future.
    */
-  requests: number;
-  settling: Nanoseconds;
-  lastForeground: Nanoseconds;
-  lastDisturbance: Nanoseconds;
+  requests = 0;
+  settling: Nanoseconds = 0;
+  lastForeground: Nanoseconds = 0;
+  lastDisturbance: Nanoseconds = 0;
   /** The event number at which the run last became quiescent; null after any later foreground work. */
-  settledAt: number | null;
+  settledAt: number | null = null;
   /** Whether the run has been quiescent since the last disturbance (an intervention or a request). */
-  rested: boolean;
+  rested = false;
   /** How many of the invariants' deadlines for quiescence have been missed since the last intervention or request. */
-  overdue: number;
+  overdue = 0;
   /**
-   * How far the kernel has gone since the last event; else −1. A look for the next event passes inputs that make none,
+   * How far the kernel has gone since the last event; else −∞. A look for the next event passes inputs that make none,
    * such as the check of a link, so the state is of no use to a run that intervenes before this time.
+   * With a small integer for −∞, V8 would change the world's layout at the end of a run, and compile the kernel again.
    */
-  passedUntil: Nanoseconds;
+  passedUntil: Nanoseconds = -Infinity;
   /** The size of the event queue at which stale entries are next removed. */
-  sweepAt: number;
+  sweepAt = SWEEP_MIN;
   /** Packets sent and dropped so far, for the timeline. */
-  sent: number;
-  dropped: number;
-  readonly connectionCounts: { -readonly [Count in keyof ConnectionCounts]: ConnectionCounts[Count] };
+  sent = 0;
+  dropped = 0;
+  readonly connectionCounts: { -readonly [Count in keyof ConnectionCounts]: ConnectionCounts[Count] } = {
+    segments: 0,
+    timeouts: 0,
+    halvings: 0,
+    read: 0,
+    firstAt: null,
+    lastAt: null,
+  };
   /** The time of the last important note that a protocol wrote: one whose weight is at least `STORY_WEIGHT`. */
-  storyEnd: Nanoseconds;
+  storyEnd: Nanoseconds = 0;
   /** The number of events so far in each protocol layer. */
-  readonly steps: { [layer: string]: number };
-  drops: { readonly [reason: string]: number };
+  readonly steps: { [layer: string]: number } = {};
+  drops: { readonly [reason: string]: number } = {};
   /** The packet that was dropped last, and the number of that event: the event itself names only the packet's id. */
-  lastDropped: { readonly event: number; readonly packet: Packet } | null;
+  lastDropped: { readonly event: number; readonly packet: Packet } | null = null;
   /**
    * The current state of each reducer over events: the invariants first, in the registry's order, then metrics and
    * charts.
    */
-  folds: Json[];
+  folds: Json[] = [];
   /** For each fold, whether only this world holds its value, so that a step may mutate it (`Fold.copy`). */
-  readonly ownsFold: boolean[];
-  violations: readonly Violation[];
+  ownsFold: boolean[] = [];
+  violations: readonly Violation[] = [];
   /**
    * Violations of properties that the system does not promise with these settings, such as a write lost by asynchronous
    * replication.
    */
-  losses: readonly Violation[];
-};
+  losses: readonly Violation[] = [];
+}
 
 /** Puts work in the event queue. */
 export function schedule(
@@ -487,50 +500,16 @@ export function scheduleRequest(
  */
 export function copyWorld(world: World): World {
   world.ownsFold.fill(false);
-  return {
-    time: world.time,
-    event: world.event,
-    done: world.done,
-    chain: world.chain,
-    chainFrom: world.chainFrom,
-    sequence: world.sequence,
-    postponed: world.postponed,
-    intervention: world.intervention,
-    breakpoints: world.breakpoints,
-    awaitedDrops: world.awaitedDrops,
-    halt: world.halt,
+  return Object.assign(new World(), world, {
     nodes: Array.from(world.nodes, copyNode),
     processes: Array.from(world.processes, copyProcess),
     links: Array.from(world.links, copyLink),
-    nodeIndices: world.nodeIndices,
-    linkIndices: world.linkIndices,
-    membership: world.membership,
-    roster: world.roster,
-    leaving: world.leaving,
-    pausedNodes: world.pausedNodes,
     eventQueue: world.eventQueue.copy(),
-    foreground: world.foreground,
-    requests: world.requests,
-    settling: world.settling,
-    lastForeground: world.lastForeground,
-    lastDisturbance: world.lastDisturbance,
-    settledAt: world.settledAt,
-    rested: world.rested,
-    overdue: world.overdue,
-    passedUntil: world.passedUntil,
-    sweepAt: world.sweepAt,
-    sent: world.sent,
-    dropped: world.dropped,
     connectionCounts: { ...world.connectionCounts },
     steps: { ...world.steps },
-    storyEnd: world.storyEnd,
-    drops: world.drops,
-    lastDropped: world.lastDropped,
     folds: world.folds.slice(),
     ownsFold: world.ownsFold.slice(),
-    violations: world.violations,
-    losses: world.losses,
-  };
+  });
 }
 
 function copyNode(node: NodeRecord): NodeRecord {
