@@ -3,15 +3,15 @@ import type { Condition, ConditionFinder, ConditionKind } from '../../../core/mo
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { grouped } from '../../../core/util/list.ts';
-import { tableKeys } from '../../../core/util/table.ts';
+import { tableForEach } from '../../../core/util/table.ts';
 import { findAtBalancer, rotationNotes } from '../../balancing/balancer.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';
+import { isRunning } from '../../shared/folds/quorum.ts';
 import { reachableNodes } from '../../shared/folds/reach.ts';
-import { poolFor } from './calling/pools.ts';
 import { partName } from './load/locate.ts';
 import { listParts, type Part } from './load/parts.ts';
 import { service } from './protocol.ts';
-import type { InstanceState, State } from './state.ts';
+import type { Config, InstanceState, State } from './state.ts';
 
 const noInstance: ConditionKind = {
   name: 'no-instance',
@@ -106,44 +106,49 @@ function findBusy({ nodes, config }: Part, instances: readonly Serving<InstanceS
 }
 
 function findAtCaller({ nodes, config }: Part, instances: readonly Serving<InstanceState>[], worldView: WorldView) {
-  const pooled = instances.flatMap(({ state }) =>
-    tableKeys(state.pools).flatMap((to) => (poolFor(state, to).waiting.size > 0 ? partName(worldView, to) : [])),
-  );
-  const broken = instances.flatMap(({ state }) =>
-    state.peers.flatMap(({ openUntil }, at) => (openUntil === null ? [] : config.calls[at]!.part)),
-  );
+  const pooled: string[] = [];
+  const broken: string[] = [];
+  for (const { state } of instances) {
+    tableForEach(state.pools, ({ waiting }, to) => waiting.size > 0 && pooled.push(partName(worldView, to)));
+    state.peers.forEach(({ openUntil }, at) => openUntil !== null && broken.push(config.calls[at]!.part));
+  }
+  if (pooled.length + broken.length === 0) return [];
   const listFor = (kind: ConditionKind, callees: readonly string[]): Condition[] =>
     [...new Set(callees)].map((callee) => ({ kind, nodes, args: { callee } }));
   return [...listFor(fullPool, pooled), ...listFor(openBreaker, broken)];
 }
 
-/** The pairs of a caller and an instance to which its next call may go. A store's client chooses by itself, and an open breaker sends nothing. */
-function listWays(callers: readonly Serving<InstanceState>[], worldView: WorldView) {
-  return callers.flatMap(({ node: from, state }) =>
-    configOf(service, worldView, from)!.calls.flatMap((call, at) => {
-      const { route, nodes, part, shards = 1, peer = at } = call;
-      const { usable, preferred, connected } = state.peers[at]!;
-      const { openUntil, primaries } = state.peers[peer]!;
-      if (openUntil !== null) return [];
-      const size = nodes.length / shards;
-      const leading = Array.from({ length: shards }, (_item, shard) => nodes[shard * size + (primaries[shard] ?? 0)]!);
-      const ofRoute = {
-        random: connected ? [connected] : preferred,
-        key: usable,
-        primary: leading,
-        replicas: [],
-        kv: [],
-      };
-      return ofRoute[route].map((to) => ({ from, to, part }));
-    }),
-  );
+/** The instances to which the next call may go. A store's client chooses by itself, and an open breaker sends nothing. */
+function listCallees({ route, nodes, shards = 1, peer }: Config['calls'][number], at: number, state: InstanceState) {
+  const { usable, preferred, connected } = state.peers[at]!;
+  const { openUntil, primaries } = state.peers[peer ?? at]!;
+  if (openUntil !== null || route === 'replicas' || route === 'kv') return [];
+  if (route === 'key') return usable;
+  if (route === 'random') return connected ? [connected] : preferred;
+  const size = nodes.length / shards;
+  return Array.from({ length: shards }, (_item, shard) => nodes[shard * size + (primaries[shard] ?? 0)]!);
 }
 
-function findAtCallee({ name, nodes }: Part, all: ReturnType<typeof listWays>, worldView: WorldView, reach: Reach) {
-  const ways = all.filter(({ part }) => part === name);
-  const isStopped = (node: NodeId): boolean => !worldView.isUp(node) || worldView.isPaused(node);
-  const dead = nodes.filter((node) => isStopped(node) && ways.some(({ to }) => to === node));
-  const cut = ways.filter(({ from, to }) => !isStopped(to) && !reach(from).has(to));
+type Way = { readonly from: NodeId; readonly to: NodeId; readonly part: string };
+
+/** The pairs of a caller and a callee that cannot answer it: none, in nearly every look. */
+function listBrokenWays(callers: readonly Serving<InstanceState>[], worldView: WorldView, reach: Reach): Way[] {
+  const ways: Way[] = [];
+  for (const { node: from, state } of callers) {
+    configOf(service, worldView, from)!.calls.forEach((call, at) => {
+      for (const to of listCallees(call, at, state)) {
+        if (!isRunning(worldView, to) || !reach(from).has(to)) ways.push({ from, to, part: call.part });
+      }
+    });
+  }
+  return ways;
+}
+
+function findAtCallee({ name, nodes }: Part, broken: readonly Way[], worldView: WorldView) {
+  const ways = broken.filter(({ part }) => part === name);
+  if (ways.length === 0) return [];
+  const dead = nodes.filter((node) => !isRunning(worldView, node) && ways.some(({ to }) => to === node));
+  const cut = ways.filter(({ to }) => isRunning(worldView, to));
   const callers = [...new Set(cut.map(({ from }) => from))];
   const unreached = (caller: NodeId) =>
     nodes.filter((node) => cut.some(({ from, to }) => from === caller && to === node));
@@ -166,14 +171,14 @@ export const serviceConditions: ConditionFinder = {
     // A control plane is no instance of its part.
     const parts = listParts(worldView).filter(({ config }) => config.instances.length === 0);
     const serving = parts.map(({ nodes }) => listServing(worldView, nodes));
-    const ways = listWays(serving.flat().filter(isInstance), worldView);
+    const ways = listBrokenWays(serving.flat().filter(isInstance), worldView, reach);
     return parts.flatMap((part, at): Condition[] => {
       const { nodes, config } = part;
       const own = serving[at]!;
       if (own.length === 0) return config.clients.includes(nodes[0]!) ? [] : [{ kind: noInstance, nodes, args: {} }];
       const instances = own.filter(isInstance);
       return [
-        ...findAtCallee(part, ways, worldView, reach),
+        ...findAtCallee(part, ways, worldView),
         ...own.flatMap(({ node, state }) =>
           state.role === 'balancer' ? findAtBalancer(worldView, node, state, reach(node)) : [],
         ),
