@@ -178,6 +178,9 @@ function readNames(reader: Reader, document: JsonObject, names: Names, registry:
   return undefined;
 }
 
+/** The protocols that a system's parts run, and that the registry lacked. */
+export const listAbsentProtocols = ({ args }: ShortFormError): string[] => [args['absent'] ?? []].flat().map(String);
+
 /** The processes: the protocols of `run`, and above them those of the parts. */
 function readProcesses(
   reader: Reader,
@@ -191,8 +194,10 @@ function readProcesses(
   const running = readRun(reader, run, names, topology, registry);
   if (!system) return running;
   // A system is first read with few protocols (`loadShort`), and all that follows looks its protocols up.
-  const absent = system.processes.find((spec) => !registry.some(({ protocol }) => protocol.name === spec.protocol));
-  if (absent) reader.refuse(['parts'], 'scenario.reference', { found: absent.protocol });
+  const absent = [...new Set(system.processes.map(({ protocol }) => protocol))].filter(
+    (name) => !registry.some(({ protocol }) => protocol.name === name),
+  );
+  if (absent.length > 0) reader.refuse(['parts'], 'scenario.reference', { found: absent.join(', '), absent });
   const twice = running.processes.find(({ protocol }) => system.processes.some((own) => own.protocol === protocol));
   if (twice) reader.report(['run'], 'short.run-by-parts', { protocol: twice.protocol });
   const highest = system.processes.at(-1)?.protocol;

@@ -18,14 +18,14 @@ import { isSameJson } from '../../../core/util/canonical.ts';
 import { asWritten, withPlainLines } from '../../../core/util/text-lines.ts';
 import { placesIn } from '../../text/decode.ts';
 import { ShortError, type ShortProblemKey } from '../../text/short-error.ts';
-import { unlessInvalid, InputError } from '../../text/input-error.ts';
+import { InputError } from '../../text/input-error.ts';
 import { expandAliases, findWrongAlias } from '../../text/yaml-aliases.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 import { codeIn, registryFor } from '../needs.ts';
 import { isOfPartsAlone } from '../unvalidated.ts';
 import { isCodeFile } from './detect.ts';
 import { SOURCE_LENGTH_MAX } from '../scenario-schema.ts';
-import { expandShort, type Expanded } from './expand.ts';
+import { expandShort, listAbsentProtocols, type Expanded } from './expand.ts';
 import { ERRORS_MAX, ShortFormError, type Finding } from './reader.ts';
 import { hintsFor } from './hints/document.ts';
 import { withPlainPunctuation } from './punctuation.ts';
@@ -207,12 +207,20 @@ export function readShort(written: string, registry: Registry, code?: string): E
 }
 
 /**
- * Expands a system with only the protocol `service` loaded, which most need. Null if it needs more, or has an error.
- * @returns null for one that runs more, or has an error, which may list any protocol
+ * Expands a system with only the protocols that its parts run: a tenth of the code of all.
+ * @returns null for one with an error, which may list any protocol
  */
-async function readServices(value: Json, text: string, catalog: Catalog): Promise<Expanded | null> {
-  const [registry] = await Promise.all([catalog.protocols(['service']), catalog.loadShortForm?.()]);
-  return unlessInvalid(() => expandShort(value, registry, text));
+async function readSystem(value: Json, text: string, catalog: Catalog, names = ['service']): Promise<Expanded | null> {
+  const [registry] = await Promise.all([catalog.protocols(names), catalog.loadShortForm?.()]);
+  try {
+    return expandShort(value, registry, text);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const absent = error instanceof ShortFormError ? listAbsentProtocols(error) : [];
+    return absent.some((name) => !names.includes(name))
+      ? readSystem(value, text, catalog, [...names, ...absent])
+      : null;
+  }
 }
 
 /**
@@ -228,8 +236,7 @@ export async function loadShort(
   const written = codeIn(value);
   if (written === undefined) {
     return (
-      (isOfPartsAlone(value) && (await readServices(value, parsed, catalog))) ||
-      readShort(text, await catalog.registry())
+      (isOfPartsAlone(value) && (await readSystem(value, parsed, catalog))) || readShort(text, await catalog.registry())
     );
   }
   if (isCodeFile(written) && !readBeside) throw new ShortError('code.beside', { file: written });
