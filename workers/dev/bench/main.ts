@@ -19,7 +19,8 @@ import { benchLimit } from './peers/limit.ts';
 import { benchAnswers } from './peers/answers.ts';
 import { benchNs3 } from './peers/ns-3.ts';
 import { benchPathVector } from './peers/path-vector.ts';
-import { benchRelease } from './peers/release.ts';
+import { benchAsyncFlow } from './peers/asyncflow.ts';
+import { benchOrdinaryRun, benchRelease } from './peers/release.ts';
 import { benchSimPy } from './peers/simpy.ts';
 import { benchTshark } from './peers/tshark.ts';
 import { benchSpin } from './peers/spin.ts';
@@ -45,6 +46,8 @@ const parts: readonly {
   { name: 'answers', title: 'Answers about a system, beside an earlier release', run: benchAnswers },
   { name: 'sandbox', title: 'An own algorithm in the sandbox, and as a module', run: benchSandbox },
   { name: 'maelstrom', title: 'Challenges of Gossip Glomers in the sandbox', run: benchMaelstrom },
+  { name: 'run', title: 'A run of an ordinary design, beside an earlier release', run: benchOrdinaryRun },
+  { name: 'asyncflow', title: 'A balancer and two servers, beside AsyncFlow', run: benchAsyncFlow },
   { name: 'simpy', title: 'A balancer and a system, beside SimPy', run: benchSimPy },
   { name: 'ablation', title: 'What an event of that system costs', run: benchAblation },
   { name: 'tshark', title: 'A capture of 40,000 packets, beside tshark', run: benchTshark },

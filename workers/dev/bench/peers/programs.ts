@@ -41,6 +41,12 @@ export function succeeds([program, ...args]: Command): boolean {
   return spawnSync(program, args, { stdio: 'ignore' }).status === 0;
 }
 
+/** The first Python that has a module. `NETSPLIT_PYTHON` names that of a virtual environment. */
+export function findPython(module: string): string | undefined {
+  const programs = [process.env['NETSPLIT_PYTHON'] ?? 'python3', '/usr/bin/python3'];
+  return programs.find((program) => succeeds([program, '-c', `import ${module}`]));
+}
+
 /** User and system time (ns) of the child processes that have ended: fields 16 and 17 of proc_pid_stat(5), in 10 ms. */
 function childrenCpuTime(): number {
   const fields = readFileSync('/proc/self/stat', 'utf8').split(') ').at(-1)!.split(' ');

@@ -12,6 +12,7 @@ import { lossyStream } from './ns-3.ts';
 import { atMost, Folder, netsplit, type Command, type Cost } from './programs.ts';
 import { balancedRequests, system } from './simpy.ts';
 import { EXPLORE_COMMIT } from './spin.ts';
+import tickets from './tickets.yaml?raw';
 import { WRITE_CAPTURE } from './tshark.ts';
 
 const ROUNDS = Number(process.env['NETSPLIT_BENCH_ROUNDS'] ?? 5);
@@ -83,14 +84,14 @@ async function compare(folder: Folder, roots: readonly string[], work: Work): Pr
   return [work.name, ...medians('seconds'), ratio, ...medians('megabytes'), atMost(work.most, ratio)];
 }
 
-export async function benchRelease(): Promise<string> {
+async function compareAll(prepare: (folder: Folder) => readonly Work[]): Promise<string> {
   const earlier = process.env['NETSPLIT_EARLIER'];
   if (!earlier) return 'NETSPLIT_EARLIER names no `build/netsplit.js` of an earlier release.';
   const roots = [path.resolve(earlier, '../..'), path.resolve()];
   const folder = new Folder();
   try {
     const rows = [];
-    for (const work of prepareWork(folder)) rows.push(await compare(folder, roots, work));
+    for (const work of prepare(folder)) rows.push(await compare(folder, roots, work));
     return table(
       ['work', 'earlier, seconds', 'now, seconds', 'times as long', 'earlier, peak MB', 'now, peak MB', 'goal'],
       rows,
@@ -98,4 +99,14 @@ export async function benchRelease(): Promise<string> {
   } finally {
     folder.remove();
   }
+}
+
+export const benchRelease = (): Promise<string> => compareAll(prepareWork);
+
+/** One seed has too few requests for the design's expectations, so `run` adds a second, unless a seed is named. */
+export function benchOrdinaryRun(): Promise<string> {
+  return compareAll((folder) => {
+    folder.write('tickets.yaml', tickets);
+    return ['run tickets.yaml', 'run tickets.yaml --seed 1'].map((line) => command(line, line, 0.65));
+  });
 }

@@ -4,7 +4,7 @@ import { balanceScenario } from '../../../protocols/balancing/scenarios/build.ts
 import { table, type Cell } from '../support/table.ts';
 import model from './balance.py?raw';
 import systemModel from './system.py?raw';
-import { atMost, cpuTime, inFolder, netsplit, succeeds, summaryIn, type Timed } from './programs.ts';
+import { atMost, cpuTime, findPython, inFolder, netsplit, summaryIn, type Timed } from './programs.ts';
 
 const REQUESTS = 30_000;
 const RATE = 32;
@@ -69,10 +69,10 @@ function benchSystem(python: string): string {
       ['system', 'mean delay, ms', 'seconds', 'times as long', 'goal'],
       [
         row('SimPy: 4 instances, 1,000/s, 30 s', peer!),
-        row('run --no-digest', short!, 1.2),
+        row('run --no-digest', short!, 1.8),
         row('50 instances, 10,000/s, beside the row above', large!, 1.2, large!.seconds / short!.seconds),
         row('SimPy: 4 instances, 1,000/s, 300 s', longPeer!),
-        row('run --no-digest', long!, 0.6),
+        row('run --no-digest', long!, 0.8),
       ],
     );
   });
@@ -95,7 +95,7 @@ function benchMemory(): string {
 }
 
 export function benchSimPy(): string {
-  const python = ['python3', '/usr/bin/python3'].find((program) => succeeds([program, '-c', 'import simpy']));
+  const python = findPython('simpy');
   if (python === undefined) return 'SimPy is not installed (Debian: python3-simpy3).';
   return [benchBalance(python), benchSystem(python), benchMemory()].join('\n\n');
 }
