@@ -72,31 +72,38 @@ export function listScenarioGaps({ scenario, registry }: Runnable): Gap[] {
 
 const seconds = (time: Nanoseconds): string => `${Number((time / SECOND).toFixed(3))} s`;
 
-function describeEarlyEnd(kernel: Kernel, end: End): string | null {
-  const { setup, world } = kernel;
-  const time = measuredAt(kernel, end);
-  const ends = `The run ends at ${seconds(end.events === Infinity && !end.atQuiescence ? end.until : time)}`;
+function describeUnreachedEvent({ setup, world }: Kernel): string | null {
   // A fault that is planned to outlast the scenario has been checked.
   const { horizon, interventions: planned } = setup.scenario;
   const isPlannedLate = (at: Nanoseconds) => at > horizon && planned.some((each) => each.at.time === at);
   const next = setup.interventions
     .slice(world.intervention)
     .find(({ at, do: action }) => !isRepair(action) || !isPlannedLate(at.time));
-  if (next) {
-    const action = [next.do.kind, 'node' in next.do && next.do.node]
-      .filter((word) => typeof word === 'string')
-      .join(' ');
-    return `${ends}, so its event "${action}" at ${seconds(next.at.time)} never happens.`;
-  }
+  if (!next) return null;
+  const action = [next.do.kind, 'node' in next.do && next.do.node].filter((word) => typeof word === 'string').join(' ');
+  return `so its event "${action}" at ${seconds(next.at.time)} never happens`;
+}
+
+function describeUnreachedLoad({ setup }: Kernel, { until }: End): string | null {
   const { processes, workload } = setup.scenario;
-  const lastRequest = workload.reduce((latest, request) => Math.max(latest, request.time), endOfLoad(processes));
   const lastStart = Math.max(0, ...processes.map(({ config }) => Number(config['start']) || 0));
-  if (lastStart >= end.until && lastStart > 0) return `${ends}, but some of its load starts at ${seconds(lastStart)}.`;
-  if (lastRequest > end.until) return `${ends}, but its load is described up to ${seconds(lastRequest)}.`;
-  const usual = usualEnd(setup.scenario);
+  if (lastStart >= until && lastStart > 0) return `but some of its load starts at ${seconds(lastStart)}`;
+  const lastRequest = workload.reduce((latest, request) => Math.max(latest, request.time), endOfLoad(processes));
+  return lastRequest > until ? `but its load is described up to ${seconds(lastRequest)}` : null;
+}
+
+function describeUnreachedEnd(kernel: Kernel, end: End): string | null {
+  const usual = usualEnd(kernel.setup.scenario);
   const hasEventsLeft = (kernel.nextTime ?? Infinity) <= nextEventBy(kernel, usual);
-  if (!hasEventsLeft && time >= measuredAt(kernel, usual)) return null;
-  return `${ends}, before the end of the scenario (until: ${writeDuration(usual.until)}).`;
+  const isEarly = hasEventsLeft || measuredAt(kernel, end) < measuredAt(kernel, usual);
+  return isEarly ? `before the end of the scenario (until: ${writeDuration(usual.until)})` : null;
+}
+
+function describeEarlyEnd(kernel: Kernel, end: End): string | null {
+  const unreached =
+    describeUnreachedEvent(kernel) ?? describeUnreachedLoad(kernel, end) ?? describeUnreachedEnd(kernel, end);
+  const time = end.events === Infinity && !end.atQuiescence ? end.until : measuredAt(kernel, end);
+  return unreached && `The run ends at ${seconds(time)}, ${unreached}.`;
 }
 
 /** Nothing fails where nothing is asked. Only a protocol that seeks agreement has outages without any work. */

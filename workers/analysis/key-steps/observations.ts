@@ -51,21 +51,31 @@ function nameWay({ link, from }: { link: LinkId; from?: NodeId }, { nodes, links
   return specs.map(({ name, label }) => name ?? label).join(' → ');
 }
 
+const textFields = (action: Intervention) =>
+  Object.fromEntries(Object.entries(action).filter(([, value]) => typeof value === 'string')) as NoteArgs;
+
 function actionArgs(action: Intervention, { effects }: TapeEvent, world: World): NoteArgs {
-  if (action.kind === 'partition') {
-    const link = action.cuts.map((cut) => cut.link);
-    const side = sideCutOff(link, world);
-    return side ? { link, side, form: 'split' } : { link };
+  switch (action.kind) {
+    case 'partition': {
+      const link = action.cuts.map((cut) => cut.link);
+      const side = sideCutOff(link, world);
+      return side ? { link, side, form: 'split' } : { link };
+    }
+    case 'heal':
+      return { link: effects.flatMap((each) => (each.kind === 'link' ? each.link : [])) };
+    case 'cut':
+      return action.from === undefined ? textFields(action) : { ...action, form: 'one-way' };
+    case 'crash':
+      return { node: action.node, form: action.disk ?? null };
+    case 'set-link':
+      return { link: action.link, way: nameWay(action, world), ...linkChange(action.set) };
+    case 'configure': {
+      const declared = world.processes.find(({ name }) => name === action.process)?.entry.settings;
+      return { node: action.node ?? action.process, set: writeSettings(action.set, declared) };
+    }
+    default:
+      return textFields(action);
   }
-  if (action.kind === 'heal') return { link: effects.flatMap((each) => (each.kind === 'link' ? each.link : [])) };
-  if (action.kind === 'cut' && action.from !== undefined) return { ...action, form: 'one-way' };
-  if (action.kind === 'crash') return { node: action.node, form: action.disk ?? null };
-  if (action.kind === 'set-link') return { link: action.link, way: nameWay(action, world), ...linkChange(action.set) };
-  if (action.kind === 'configure') {
-    const declared = world.processes.find(({ name }) => name === action.process)?.entry.settings;
-    return { node: action.node ?? action.process, set: writeSettings(action.set, declared) };
-  }
-  return Object.fromEntries(Object.entries(action).filter(([, value]) => typeof value === 'string')) as NoteArgs;
 }
 
 /** A message by its kind and its number: `Ack 5`. */

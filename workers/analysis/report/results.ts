@@ -128,30 +128,32 @@ ${smaller.length > 0 && markup`<details><summary>${text('report.spots.more', { c
 ${sentences.folded(spots).map((folded) => fold(...folded))}<p>${method.filter(Boolean).join(' ')}</p></section>`;
 }
 
+/** The first of these findings that applies is the verdict on an expectation. */
+function judgeExpectation({ text: expectation, met, incomplete }: JudgedExpectation, { baseline, spots }: WeakSpots) {
+  const missing = spots.filter(({ missed }) => missed.includes(expectation));
+  const breaking = missing.filter(({ accepted }) => !accepted);
+  const untested = spots.filter(({ tested, accepted }) => !tested && !accepted);
+  const findings = [
+    { key: 'missed', applies: baseline.missed.includes(expectation), isMet: false, failures: [] },
+    { key: 'broken', applies: breaking.length > 0, isMet: false, failures: breaking },
+    { key: incomplete ? 'incomplete' : 'written', applies: !met, isMet: false, failures: [] },
+    { key: 'untested', applies: untested.length > 0, isMet: false, failures: untested },
+    { key: 'accepted', applies: missing.length > 0, isMet: true, failures: [] },
+    { key: spots.length > 0 ? 'met' : 'usual', applies: true, isMet: true, failures: [] },
+  ] as const;
+  return findings.find(({ applies }) => applies)!;
+}
+
 export function writeExpectations(
   asWritten: readonly JudgedExpectation[],
-  { baseline, spots }: WeakSpots,
+  result: WeakSpots,
   sentences: Sentences,
   text: Text,
 ) {
-  const judge = ({
-    text: expectation,
-    met,
-    incomplete,
-  }: JudgedExpectation): readonly [isMet: boolean, words: string] => {
-    const missing = spots.filter(({ missed }) => missed.includes(expectation));
-    const breaking = missing.filter(({ accepted }) => !accepted);
-    if (baseline.missed.includes(expectation)) return [false, text('report.expectation.missed')];
-    if (!breaking[0] && !met) return [false, text(`report.expectation.${incomplete ? 'incomplete' : 'written'}`)];
-    const { length: count } = spots.filter(({ tested, accepted }) => !tested && !accepted);
-    if (!breaking[0] && count > 0) return [false, text('report.expectation.untested', { count, total: spots.length })];
-    if (!missing[0]) return [true, text(spots.length > 0 ? 'report.expectation.met' : 'report.expectation.usual')];
-    if (!breaking[0]) return [true, text('report.expectation.accepted')];
-    const slots = { count: breaking.length, total: spots.length, failure: sentences.failure(breaking[0]) };
-    return [false, text('report.expectation.broken', slots)];
-  };
   const rows = asWritten.map((judged) => {
-    const [isMet, words] = judge(judged);
+    const { key, isMet, failures } = judgeExpectation(judged, result);
+    const failure = failures[0] ? sentences.failure(failures[0]) : '';
+    const words = text(`report.expectation.${key}`, { count: failures.length, total: result.spots.length, failure });
     return markup`<tr><th>${judged.text}</th><td${!isMet && markup` class="missed"`}>${words}</td></tr>`;
   });
   return rows.length > 0 && markup`<section><h2>${text('report.expectations')}</h2><table>${rows}</table></section>`;

@@ -156,7 +156,9 @@ test('an action after the last message says that none is sent', async () => {
 });
 
 test('a check that failed before an action is no part of its answer', async () => {
-  expect(await answerTo('application-lost-write', ['7s pause shop'])).not.toContain('The check');
+  expect(await answerTo('application-lost-write', ['7s pause shop'])).toMatchInlineSnapshot(
+    `"shop is not running, so it sends nothing. The number of writes from shop is 0 instead of 19."`,
+  );
 });
 
 test('a ping does not begin the convergence time anew', async () => {
