@@ -6,6 +6,9 @@ import type { Setting } from '../../../workers/core/model/setting.ts';
 import { balanceSettings } from '../../../workers/protocols/balancing/balance/settings.ts';
 import { balanceAppearance } from '../../../workers/protocols/balancing/balance/appearance.ts';
 import { builtinScenarios } from '../../../workers/protocols/registry.ts';
+import { partKinds } from '../../../workers/protocols/systems/parts/kinds.ts';
+import { serviceAppearance } from '../../../workers/protocols/systems/service/appearance.ts';
+import { serviceSettings } from '../../../workers/protocols/systems/service/settings.ts';
 import { plainNames } from '../../base/i18n/names.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { actionSentence, actionText } from './sentences.ts';
@@ -27,6 +30,14 @@ test('what is told as a time is declared as one', () => {
     type === 'duration' && live ? [name] : [],
   );
   expect(balanceAppearance.times?.toSorted()).toEqual(times.toSorted());
+});
+
+test('every duration of a part that can change during a run is written as a time', () => {
+  const offered = new Set(Object.values(partKinds).flatMap(({ settings }) => Object.keys(settings)));
+  const times = Object.entries(serviceSettings).flatMap(([name, { type, fixed }]: [string, Setting]) =>
+    type === 'duration' && !fixed && offered.has(name) ? [name] : [],
+  );
+  expect(times.filter((name) => !serviceAppearance.times?.includes(name))).toEqual([]);
 });
 
 describe('a setting', () => {
