@@ -7,19 +7,7 @@ import { kafkaSettings, mqttSettings, rabbitmqSettings } from '../../brokers/pub
 import { raftSettings } from '../../consensus/public.ts';
 import { replicationSettings } from '../../applications/public.ts';
 import { cacheSettings } from '../service/cache.ts';
-import {
-  autoscalingFields,
-  callingSettings,
-  clientSettings,
-  handlingSettings,
-  instanceSettings,
-  messagingSettings,
-  poolSettings,
-  serviceSettings as service,
-  supervisionSettings,
-  targetFields,
-  workSettings,
-} from '../service/settings.ts';
+import { autoscalingFields, serviceSettings as service, targetFields } from '../service/settings.ts';
 
 /**
  * An arrow names other parts. `publishes` and `consumes` may name a topic too, as `PART/TOPIC`: for RabbitMQ that is
@@ -68,15 +56,28 @@ const retryBudget = { type: 'number', default: 0, minimum: 0, maximum: 100, unit
 const callShares = { type: 'number', list: true, default: [], minimum: 0, maximum: 1 } as const;
 const rateLimit = { rateLimit: { ...service.rateLimit, unit: 'rate' }, rateBurst: service.rateBurst } as const;
 
-const working = { ...workSettings, errors: { ...service.errors, unit: 'share' } } as const;
+const working = {
+  ...pickSettings(service, [
+    'workers',
+    'work',
+    'distribution',
+    'shape',
+    'queueLimit',
+    'discipline',
+    'warmUp',
+    'coldFactor',
+  ]),
+  errors: { ...service.errors, unit: 'share' },
+  ...pickSettings(service, ['deadlines', 'responseBytes']),
+} as const;
 
 const calling = {
   ...pickSettings(service, ['timeout', 'retries', 'backOff']),
   retryBudget,
-  ...callingSettings,
+  ...pickSettings(service, ['breaker', 'breakerRate', 'breakerTime', 'hedge', 'preferLocal']),
   /** The size of each instance's connection pool to each database server; 0: it uses the database's connections. */
   pool: { type: 'integer', default: 0, minimum: 0, maximum: 100_000 },
-  ...poolSettings,
+  ...pickSettings(service, ['poolMin', 'poolTimeout', 'poolWaits']),
 } as const;
 
 const { timeout, retries, optional, share, write, async, hedge, fanOut, pool, hold, perConnection } = targetFields;
@@ -84,7 +85,16 @@ const failureOptions = { timeout, retries, optional };
 /** The options of a call in a step. They override the caller's settings. */
 export const callOptions = { ...failureOptions, share, write, async, hedge, fanOut, pool, hold, perConnection };
 
-const lifecycle = { ...instanceSettings, ...supervisionSettings } as const;
+/** The settings of a part's control plane. */
+export const supervisionSettings = pickSettings(service, [
+  'restartBackOff',
+  'restartedBy',
+  'killAfter',
+  'readyAfter',
+  'maxSurge',
+  'maxUnavailable',
+]);
+const lifecycle = { ...pickSettings(service, ['deregisterAfter', 'gracePeriod']), ...supervisionSettings } as const;
 
 /** `count` of a service with an autoscaler. The defaults are those of Kubernetes, which has none for `startup`. */
 export const basicScalingSettings = {
@@ -149,8 +159,9 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       ...pickSettings(service, ['arrivals', 'burst', 'users', 'think', 'requests', 'start']),
       /** A factor on the load that `rate`, `users` or `trace` specify. */
       scale: { type: 'number', default: 1, minimum: 0.001, maximum: 1_000_000 },
-      ...clientSettings,
+      trace: service.trace,
       keys: { ...service.keys, default: 1000 },
+      skew: service.skew,
       writes: { ...service.writes, unit: 'share' },
       ...calling,
       timeout: { ...service.timeout, default: 10 * SECOND },
@@ -208,7 +219,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       count: count(1),
       ...working,
       ...rateLimit,
-      ...handlingSettings,
+      ...pickSettings(service, ['cores', 'parallel', 'async', 'blocking', 'fanOut']),
       callShares,
       ...calling,
       /** The default of the calls to this service. A balancer chooses for each request in any case. */
@@ -217,7 +228,14 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       ...lifecycle,
       /** The consumer group; empty: the part's name. */
       group: { type: 'text', default: '' },
-      ...messagingSettings,
+      ...pickSettings(service, [
+        'waitForPublish',
+        'outbox',
+        'messageRetries',
+        'messageBackOff',
+        'deadLetter',
+        'idempotent',
+      ]),
     },
     hasSteps: true,
     arrows: { calls: called, publishes: brokerKinds, consumes: brokerKinds },

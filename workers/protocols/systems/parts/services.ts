@@ -1,6 +1,6 @@
 /** The processes of clients, balancers, services, caches, databases and Raft clusters. */
 import { consumerKeys, requestKeys } from './keys.ts';
-import { FAILOVER_DEFAULT } from './kinds.ts';
+import { FAILOVER_DEFAULT, supervisionSettings } from './kinds.ts';
 import { callSettings } from './calls.ts';
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
@@ -10,7 +10,7 @@ import type { RatePoint } from '../../shared/requests/arrivals.ts';
 import { raftOn, raftSettings } from '../../consensus/public.ts';
 import { pickSettings } from '../../../core/model/setting.ts';
 import { replicationSettings } from '../../applications/public.ts';
-import { serviceSettings, supervisionSettings } from '../service/settings.ts';
+import { serviceSettings } from '../service/settings.ts';
 import { brokerOf, deadLetterArrows, slotsOf, topicOf } from './brokers.ts';
 import {
   callersOf,

@@ -133,31 +133,44 @@ function withoutControls<S extends Settings>(settings: S): S {
   return { ...settings, ...Object.fromEntries(entries) };
 }
 
-// What a user sets at a part is declared once, in one of the next groups, the most used first. `parts/kinds.ts` gives
-// each kind of part its groups.
+/** One process is one instance of a part. A balancer reads the settings of `balance`, and none of the others. */
+export const serviceSettings = {
+  ...withoutControls(balancerSettings),
+  keys: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000 },
+  /** The name of the part; empty: the node's own. */
+  part: { type: 'text', default: '', fixed: true },
+  /** The role of each node; a node in none of these lists, and not among the balancers, is a service. */
+  clients: { type: 'node', list: true, default: [], fixed: true },
+  caches: { type: 'node', list: true, default: [], fixed: true },
+  databases: { type: 'node', list: true, default: [], fixed: true },
 
-/** Of clients. */
-export const clientSettings = {
+  ...withoutControls(pickSettings(balanceSettings, ['rate', 'burst', 'requests'])),
   arrivals: { type: 'text', choices: ['poisson', 'constant', 'bursty'], default: 'poisson' },
   /** Instead of `rate`, a closed loop: this many users, each of whom thinks between an answer and the next request. */
   users: { type: 'integer', default: 0, minimum: 0, maximum: 100_000, fixed: true, isAdded: true },
   think: { type: 'duration', default: SECOND, minimum: MILLISECOND, maximum: DAY, isAdded: true },
-  start: { type: 'duration', default: 0, maximum: DAY },
-  /** Instead of `rate`: the requests of a log. */
+  /** Instead of `rate`: a rate that changes over time, or the requests of a log. */
+  curve: {
+    type: 'object',
+    list: true,
+    fields: { at: { type: 'duration' }, rate: { type: 'number', minimum: 0, maximum: MANY } },
+    default: [],
+    isAdded: true,
+  },
   trace: { type: 'trace', default: [], fixed: true, isAdded: true },
-  keys: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000 },
   /** Zipf's exponent for the requests' keys; 0: all are equally likely. */
   skew: { type: 'number', default: 0, minimum: 0, maximum: 5, isAdded: true },
+  start: { type: 'duration', default: 0, maximum: DAY },
   /** The share of the clients' requests that write. */
   writes: { type: 'number', default: 0, minimum: 0, maximum: 1 },
-} as const satisfies Settings;
 
-/** Of the parts that work on requests: services and caches. */
-export const workSettings = {
   /** The number of requests that an instance works on at once; for a database, its connections. */
   workers: { type: 'integer', default: 4, minimum: 1, maximum: 100_000 },
+  /** This many workers of an instance compute at once, and the others wait for a core; 0: all. */
+  cores: { type: 'integer', default: 0, minimum: 0, maximum: 1024, fixed: true, isAdded: true },
   /** The mean service time of a request. `shape` is σ of a log-normal, and α of a Pareto distribution. */
   work: { type: 'duration', default: 10 * MILLISECOND, maximum: HOUR },
+  percentiles: { ...percentiles, default: [], isAdded: true },
   distribution: { type: 'text', choices: distributions, default: 'exponential' },
   shape: {
     type: 'number',
@@ -174,42 +187,13 @@ export const workSettings = {
   coldFactor: { type: 'number', default: 4, minimum: 1, maximum: 1000, isAdded: true },
   /** The share of requests that fail (500) after their work. */
   errors: { type: 'number', default: 0, minimum: 0, maximum: 1 },
-  /** The caller's timeout is a deadline: a request that is past it is dropped, and calls get only the time left. */
-  deadlines: { type: 'boolean', default: false },
   responseBytes: { type: 'integer', default: 200, minimum: 0, maximum: 100_000_000 },
-} as const satisfies Settings;
 
-/** Of the parts that make calls: clients, services and caches. */
-export const callingSettings = {
-  /** The timeout of each attempt; 0: none. */
-  timeout: { type: 'duration', default: 0, maximum: HOUR },
-  /** Further attempts of a call that failed. They wait by `backOff`, within `retryBudget` unless that is 0. */
-  retries: { type: 'integer', default: 0, minimum: 0, maximum: 99 },
-  /** After this many failures in a row, calls to a part fail at once for `breakerTime`; 0: no circuit breaker. */
-  breaker: { type: 'integer', default: 0, minimum: 0, maximum: MANY },
-  /** Below 1, the breaker opens when this share of the last `breaker` calls has failed. */
-  breakerRate: { type: 'number', default: 1, minimum: 0.01, maximum: 1, unit: 'share', isAdded: true },
-  breakerTime: { type: 'duration', default: 5 * SECOND, minimum: MILLISECOND, maximum: DAY },
-  /** After this time without an answer, the call is also sent to another instance; 0: never. */
-  hedge: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
-  /** First attempts go to instances in the caller's region, if there are any. */
-  preferLocal: { type: 'boolean', default: false, isAdded: true },
-} as const satisfies Settings;
-
-/** Of the same parts, for their pools of connections to a database. */
-export const poolSettings = {
-  /** The number of connections that a pool opens with its first call; 0: all. */
-  poolMin: { type: 'integer', default: 0, minimum: 0, maximum: 100_000, isAdded: true },
-  /** How long a call waits for a connection of its pool; 0: for ever. */
-  poolTimeout: { type: 'duration', default: 30 * SECOND, maximum: HOUR, isAdded: true },
-  /** While its server is down, a pool lets calls wait, as HikariCP does. Otherwise they fail, as with SQLAlchemy. */
-  poolWaits: { type: 'boolean', default: false, isAdded: true },
-} as const satisfies Settings;
-
-/** Of services alone: how they handle a request. */
-export const handlingSettings = {
-  /** This many workers of an instance compute at once, and the others wait for a core; 0: all. */
-  cores: { type: 'integer', default: 0, minimum: 0, maximum: 1024, fixed: true, isAdded: true },
+  calls: { type: 'object', list: true, fields: targetFields, default: [], fixed: true },
+  /** A repeated call has no further effect here, nor below unless it had failed. It changes only `writesRepeated`. */
+  idempotent: { type: 'boolean', default: false, isAdded: true },
+  /** Without endpoints, a request's steps are `work`, `calls` and `publishes`. A message takes the first endpoint. */
+  endpoints: { type: 'object', list: true, fields: endpointFields, default: [], isAdded: true },
   /** All parts are called at once, not one after the other. */
   parallel: { type: 'boolean', default: false },
   /** The request is answered without waiting for its calls. */
@@ -218,88 +202,45 @@ export const handlingSettings = {
   blocking: { type: 'boolean', default: false },
   /** This many instances of each part are called at once, and all must answer. */
   fanOut: { type: 'integer', default: 1, minimum: 1, maximum: 1000 },
-} as const satisfies Settings;
-
-/** Of services alone: how they publish and consume. */
-export const messagingSettings = {
-  /** A request waits, at most for `timeout`, until the broker has confirmed each of its messages. */
-  waitForPublish: { type: 'boolean', default: false, fixed: true, isAdded: true },
-  /** A database stores a write's messages with it, and they are published until the broker has confirmed them. */
-  outbox: { type: 'boolean', default: false, fixed: true, isAdded: true },
-  /** Further attempts at a message whose handling has failed, each after `messageBackOff`. */
-  messageRetries: { type: 'integer', default: 0, minimum: 0, maximum: MANY, isAdded: true },
-  messageBackOff: { type: 'duration', default: SECOND, minimum: MILLISECOND, maximum: HOUR, isAdded: true },
-  /** The topic or queue for a message whose last attempt has failed; empty: the message is skipped. */
-  deadLetter: { type: 'text', default: '', fixed: true, isAdded: true },
-  /** A repeated call has no further effect here, nor below unless it had failed. It changes only `writesRepeated`. */
-  idempotent: { type: 'boolean', default: false, isAdded: true },
-} as const satisfies Settings;
-
-/** Of services and caches, for an instance that stops. */
-export const instanceSettings = {
-  /** An instance that has been silent for this long is no longer called; 0: only if its machine is lost. */
-  deregisterAfter: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
-  gracePeriod: { type: 'duration', default: 30 * SECOND, maximum: HOUR, isAdded: true },
-} as const satisfies Settings;
-
-/** Of services and caches, for their control plane. */
-export const supervisionSettings = {
-  /** The wait before a dead instance is restarted a second time; 0: none is restarted. */
-  restartBackOff: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
-  restartedBy: { type: 'text', choices: ['kubernetes', 'docker'], default: 'kubernetes', isAdded: true },
-  /** An instance that has hung for this long is stopped and restarted, as by a liveness probe; 0: never. */
-  killAfter: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
-  /** The time from an instance's start to its first request, as by the initial delay of a readiness probe. */
-  readyAfter: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
-  maxSurge: { type: 'integer', default: 1, minimum: 0, maximum: 200, isAdded: true },
-  maxUnavailable: { type: 'integer', default: 0, minimum: 0, maximum: 200, isAdded: true },
-} as const satisfies Settings;
-
-/** One process is one instance of a part. A balancer reads the settings of `balance`, and none of the others. */
-export const serviceSettings = {
-  ...withoutControls(balancerSettings),
-  /** The name of the part; empty: the node's own. */
-  part: { type: 'text', default: '', fixed: true },
-  /** The role of each node; a node in none of these lists, and not among the balancers, is a service. */
-  clients: { type: 'node', list: true, default: [], fixed: true },
-  caches: { type: 'node', list: true, default: [], fixed: true },
-  databases: { type: 'node', list: true, default: [], fixed: true },
-
-  ...withoutControls(pickSettings(balanceSettings, ['rate', 'burst', 'requests'])),
-  ...clientSettings,
-  ...workSettings,
-  ...callingSettings,
-  ...poolSettings,
-  ...handlingSettings,
-  ...messagingSettings,
-  ...instanceSettings,
-  ...supervisionSettings,
-  ...cacheSettings,
-  /** The endpoint that probes and HTTP health checks run; `/`: the first one; empty: none. */
-  probe: { type: 'text', default: '', isAdded: true },
-
-  // The rest follows from the parts and their arrows.
-  /** Instead of `rate`: a rate that changes over time. */
-  curve: {
-    type: 'object',
-    list: true,
-    fields: { at: { type: 'duration' }, rate: { type: 'number', minimum: 0, maximum: MANY } },
-    default: [],
-    isAdded: true,
-  },
-  percentiles: { ...percentiles, default: [], isAdded: true },
-  calls: { type: 'object', list: true, fields: targetFields, default: [], fixed: true },
-  /** Without endpoints, a request's steps are `work`, `calls` and `publishes`. A message takes the first endpoint. */
-  endpoints: { type: 'object', list: true, fields: endpointFields, default: [], isAdded: true },
+  /** The timeout of each attempt; 0: none. */
+  timeout: { type: 'duration', default: 0, maximum: HOUR },
+  /** The caller's timeout is a deadline: a request that is past it is dropped, and calls get only the time left. */
+  deadlines: { type: 'boolean', default: false },
+  /** Further attempts of a call that failed. They wait by `backOff`, within `retryBudget` unless that is 0. */
+  retries: { type: 'integer', default: 0, minimum: 0, maximum: 99 },
+  /** After this time without an answer, the call is also sent to another instance; 0: never. */
+  hedge: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
+  /** First attempts go to instances in the caller's region, if there are any. */
+  preferLocal: { type: 'boolean', default: false, isAdded: true },
+  /** The number of connections that a pool opens with its first call; 0: all. */
+  poolMin: { type: 'integer', default: 0, minimum: 0, maximum: 100_000, isAdded: true },
+  /** How long a call waits for a connection of its pool; 0: for ever. */
+  poolTimeout: { type: 'duration', default: 30 * SECOND, maximum: HOUR, isAdded: true },
+  /** While its server is down, a pool lets calls wait, as HikariCP does. Otherwise they fail, as with SQLAlchemy. */
+  poolWaits: { type: 'boolean', default: false, isAdded: true },
   /** For a database: the connections that the callers' pools may hold open; 0: as many as `workers`. */
   maxConnections: { type: 'integer', default: 0, minimum: 0, maximum: 100_000, isAdded: true },
+  /** After this many failures in a row, calls to a part fail at once for `breakerTime`; 0: no circuit breaker. */
+  breaker: { type: 'integer', default: 0, minimum: 0, maximum: MANY },
+  /** Below 1, the breaker opens when this share of the last `breaker` calls has failed. */
+  breakerRate: { type: 'number', default: 1, minimum: 0.01, maximum: 1, unit: 'share', isAdded: true },
+  breakerTime: { type: 'duration', default: 5 * SECOND, minimum: MILLISECOND, maximum: DAY },
 
   /** The protocol of the broker's client on this node, and the topics that get a message for each request. */
   broker: { type: 'text', default: '', fixed: true },
   publishes: { type: 'text', list: true, default: [], fixed: true },
   /** Where the topics are of several kinds of brokers: the protocol for each of `publishes`. */
   publishBrokers: { type: 'text', list: true, default: [], fixed: true, isAdded: true },
+  /** A request waits, at most for `timeout`, until the broker has confirmed each of its messages. */
+  waitForPublish: { type: 'boolean', default: false, fixed: true, isAdded: true },
+  /** A database stores a write's messages with it, and they are published until the broker has confirmed them. */
+  outbox: { type: 'boolean', default: false, fixed: true, isAdded: true },
   consumes: { type: 'boolean', default: false, fixed: true },
+  /** Further attempts at a message whose handling has failed, each after `messageBackOff`. */
+  messageRetries: { type: 'integer', default: 0, minimum: 0, maximum: MANY, isAdded: true },
+  messageBackOff: { type: 'duration', default: SECOND, minimum: MILLISECOND, maximum: HOUR, isAdded: true },
+  /** The topic or queue for a message whose last attempt has failed; empty: the message is skipped. */
+  deadLetter: { type: 'text', default: '', fixed: true, isAdded: true },
   /** Dead letters that nobody consumes are only counted: at the broker they would be a backlog without end. */
   publishesDeadLetters: { type: 'boolean', default: false, fixed: true, isAdded: true },
   /** The protocol on a database's node that replicates its writes; empty: none. */
@@ -310,14 +251,29 @@ export const serviceSettings = {
   /** For a part's control plane: the instances that it watches, and the callers that it keeps informed of them. */
   instances: addedNodes,
   callers: addedNodes,
+  /** An instance that has been silent for this long is no longer called; 0: only if its machine is lost. */
+  deregisterAfter: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
   autoscaling: { type: 'object', fields: autoscalingFields, default: null, isAdded: true },
+  /** The wait before a dead instance is restarted a second time; 0: none is restarted. */
+  restartBackOff: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
+  restartedBy: { type: 'text', choices: ['kubernetes', 'docker'], default: 'kubernetes', isAdded: true },
+  /** The endpoint that probes and HTTP health checks run; `/`: the first one; empty: none. */
+  probe: { type: 'text', default: '', isAdded: true },
+  /** An instance that has hung for this long is stopped and restarted, as by a liveness probe; 0: never. */
+  killAfter: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
+  /** The time from an instance's start to its first request, as by the initial delay of a readiness probe. */
+  readyAfter: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
+  gracePeriod: { type: 'duration', default: 30 * SECOND, maximum: HOUR, isAdded: true },
   /** A new `revision` begins a rolling update, with at most `maxSurge` extra and `maxUnavailable` missing instances. */
   revision: { type: 'integer', default: 0, minimum: 0, isAdded: true },
+  maxSurge: { type: 'integer', default: 1, minimum: 0, maximum: 200, isAdded: true },
+  maxUnavailable: { type: 'integer', default: 0, minimum: 0, maximum: 200, isAdded: true },
   /** For an instance: its control plane. */
   controlPlane: { type: 'node', default: '', fixed: true, isAdded: true },
   /** The instances that have not been started at the beginning. */
   standby: addedNodes,
 
+  ...cacheSettings,
   /** A cache begins the run as these earlier requests would have left it. After a restart it is empty. */
   prefill: { type: 'object', list: true, fields: prefillFields, default: [], isAdded: true },
 } as const satisfies Settings;
