@@ -3,6 +3,7 @@ import { isNote } from '../../../core/model/note.ts';
 import type { Chart, ChartFold, ChartLine } from '../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import { isObject } from '../../../core/util/json.ts';
+import { grouped } from '../../../core/util/list.ts';
 import { stateless, type WorldView } from '../../../core/model/invariant.ts';
 import { tableGet, tableKeys } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
@@ -111,11 +112,11 @@ type Lags = {
 function withLags(before: Lags, worldView: WorldView, time: Nanoseconds): Lags {
   const lags = lagsIn(worldView);
   if (!lags) return { ...before, until: before.until ?? time };
+  const byPartition = grouped(lags, ({ partition }) => partition);
+  const last = new Map(before.curves.map(({ name, points }) => [name, points.at(-1)?.[1]]));
   const curves = lags.reduce((all, { group, partition, lag }) => {
-    const isShared = lags.some((other) => other.partition === partition && other.group !== group);
-    const name = isShared ? offsetKey(group, partition) : partition;
-    const last = lastValue(all, name) ?? 0;
-    return lag === last ? all : withPoint(all, name, [time, lag]);
+    const name = byPartition.get(partition)!.length > 1 ? offsetKey(group, partition) : partition;
+    return lag === (last.get(name) ?? 0) ? all : withPoint(all, name, [time, lag]);
   }, before.curves);
   const gaps = before.until === null ? before.gaps : [...before.gaps, [before.until, time] as const];
   return { curves, until: null, gaps };

@@ -23,7 +23,7 @@ import { subscriptionOf, topicOf, topicSetting } from './topics.ts';
 import type { Message } from './messages.ts';
 import { isIdempotent } from './clients/producer-state.ts';
 import { kafka } from './protocol.ts';
-import type { BrokerState, Config, State } from './state.ts';
+import type { BrokerState, Config, Replica, State } from './state.ts';
 import { worldMetric } from '../../shared/folds/headline.ts';
 import { checkEvents, checkNotes } from '../../shared/folds/checks.ts';
 import { numberKey } from '../../shared/streams/message-id.ts';
@@ -235,19 +235,21 @@ export const kafkaInvariants: readonly Invariant[] = [
 /** A group's committed offset: from its coordinator or, while it has none, from any broker. */
 export function committedOffset(brokers: readonly BrokerState[], group: string, partition: string): number | null {
   const coordinators = brokers.filter(({ groups }) => tableGet(groups, group));
-  const known = (coordinators.length > 0 ? coordinators : brokers).flatMap(
-    (broker) => replicatedOffset(broker, offsetKey(group, partition)) ?? [],
-  );
-  return known.length === 0 ? null : Math.max(...known);
+  const key = offsetKey(group, partition);
+  let highest: number | null = null;
+  for (const broker of coordinators.length > 0 ? coordinators : brokers) {
+    const offset = replicatedOffset(broker, key);
+    if (offset !== undefined) highest = Math.max(highest ?? offset, offset);
+  }
+  return highest;
 }
 
 /** The topics that each group reads. Without consumers, the brokers' own settings name a group and its topic. */
 function subscriptions(worldView: WorldView, broker: NodeId): ReadonlyMap<string, readonly string[]> {
   const own = configOf(kafka, worldView, broker)!;
-  const readers = worldView.nodes.flatMap((node) => {
-    const config = configOf(kafka, worldView, node);
-    return config?.consumers.includes(node) ? [config] : [];
-  });
+  const readers = worldView.nodes
+    .filter((node) => configOf(kafka, worldView, node)?.consumers.includes(node))
+    .map((node) => configOf(kafka, worldView, node)!);
   const groups = new Map<string, readonly string[]>();
   for (const config of readers.length > 0 ? readers : [own]) {
     groups.set(config['group.id'], [...(groups.get(config['group.id']) ?? []), ...subscriptionOf(config)]);
@@ -275,13 +277,13 @@ export function lagsIn(worldView: WorldView): readonly Lag[] | null {
     brokers.some((broker) => tableGet(broker.groups, group));
   const isBrokerDown = configOf(kafka, worldView, any.id)!.brokers.some((node) => isAway(brokerAt(worldView, node)));
   if (isBrokerDown && !groups.every(isCoordinated)) return null;
-  return groups.flatMap(([group, topics]) =>
-    partitionsIn(any.metadata, topics).map((partition) => ({
-      group,
-      partition,
-      lag: lagOf(brokers, group, partition),
-    })),
-  );
+  const lags: Lag[] = [];
+  for (const [group, topics] of groups) {
+    for (const partition of partitionsIn(any.metadata, topics)) {
+      lags.push({ group, partition, lag: lagOf(brokers, group, partition) });
+    }
+  }
+  return lags;
 }
 
 /** The lag of one consumer's group, by which KEDA scales it. */
@@ -298,23 +300,27 @@ export const consumerLag = worldMetric(
 
 /** A replaced leader may still believe that it leads, so the newest metadata decides. */
 export function leaderAmong(brokers: readonly BrokerState[], partition: string): BrokerState | undefined {
-  const known = ({ metadata }: BrokerState) => tableGet(metadata.partitions, partition);
-  const claiming = brokers.filter((broker) => known(broker)?.leader === broker.id);
-  return claiming.toSorted((a, b) => known(a)!.version - known(b)!.version).at(-1);
+  let leader: BrokerState | undefined;
+  let newest = -Infinity;
+  for (const broker of brokers) {
+    const known = tableGet(broker.metadata.partitions, partition);
+    if (known?.leader !== broker.id || known.version < newest) continue;
+    leader = broker;
+    newest = known.version;
+  }
+  return leader;
 }
 
 function lagOf(brokers: readonly BrokerState[], group: string, partition: string): number {
   const leading = leaderAmong(brokers, partition);
   const committed = committedOffset(brokers, group, partition) ?? 0;
-  const replicasOf = (some: readonly BrokerState[]) =>
-    some.flatMap((broker) => tableGet(broker.replicas, partition) ?? []);
+  const lagAt = (replica: Replica | undefined, shared: number): number =>
+    replica ? Math.max(0, Math.max(replica.highWatermark, shared) - Math.max(committed, replica.log.start)) : 0;
+  if (leading) return lagAt(tableGet(leading.replicas, partition), 0);
   // Followers learn the high watermark late. While the leader is down, the records common to the ISR are used instead.
-  const inSync = leading
-    ? []
-    : replicasOf(brokers.filter(({ id, metadata }) => tableGet(metadata.partitions, partition)?.isr.includes(id)));
+  const inSync = brokers
+    .filter(({ id, metadata }) => tableGet(metadata.partitions, partition)?.isr.includes(id))
+    .flatMap(({ replicas }) => tableGet(replicas, partition) ?? []);
   const shared = inSync.length > 0 ? Math.min(...inSync.map(({ log }) => log.end)) : 0;
-  const lags = replicasOf(leading ? [leading] : brokers).map(
-    ({ highWatermark, log }) => Math.max(highWatermark, shared) - Math.max(committed, log.start),
-  );
-  return Math.max(0, ...lags);
+  return Math.max(0, ...brokers.map(({ replicas }) => lagAt(tableGet(replicas, partition), shared)));
 }

@@ -35,9 +35,7 @@ export function hasTopic({ partitions }: Metadata, topic: string): boolean {
 export function partitionsIn({ partitions }: Metadata, topics: readonly string[]): readonly string[] {
   const names: string[] = [];
   for (const topic of new Set(topics)) {
-    for (let number = 0; tableGet(partitions, partitionName(topic, number)); number++) {
-      names.push(partitionName(topic, number));
-    }
+    for (let number = 0, name; tableGet(partitions, (name = partitionName(topic, number))); number++) names.push(name);
   }
   return names;
 }

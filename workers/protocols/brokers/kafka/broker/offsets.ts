@@ -1,5 +1,6 @@
 /** Committed offsets: the group coordinator writes them to `__consumer_offsets`, and its successor loads them. */
 import { tableForEach, tableGet, tableKeys, tableKeysWhere, tableSet } from '../../../../core/util/table.ts';
+import { getOrInsert } from '../../../../core/util/map.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { allBatches, read, type Batch } from '../log.ts';
 import { coordinatorPartition, isOf, OFFSETS } from '../topics.ts';
@@ -16,18 +17,27 @@ export function offsetKey(group: string, partition: string): string {
   return `${group} ${partition}`;
 }
 
+/** The chart of lags asks for every group and partition after most events. */
+const unreplicated = new WeakMap<BrokerState['replicas'], readonly Replica[]>();
+
+/** The replicas of `__consumer_offsets` with records above their high watermark. */
+function listUnreplicated(replicas: BrokerState['replicas']): readonly Replica[] {
+  return getOrInsert(unreplicated, replicas, () =>
+    tableKeysWhere(replicas, ({ log, highWatermark }) => highWatermark < log.end)
+      .filter((partition) => isOf(OFFSETS, partition))
+      .map((partition) => tableGet(replicas, partition)!),
+  );
+}
+
 /**
  * The committed offset under `key`, ignoring a commit that still waits for the in-sync replicas: such a commit is not
  * acknowledged yet, and is lost if the broker is cut off.
  */
 export function replicatedOffset({ offsets, replicas }: BrokerState, key: string): number | undefined {
   const hasKey = (batch: Batch): boolean => batch.entries.some((entry) => entry.key === key);
-  const waiting = tableKeysWhere(replicas, ({ log, highWatermark }) => highWatermark < log.end)
-    .filter((partition) => isOf(OFFSETS, partition))
-    .map((partition) => tableGet(replicas, partition)!)
-    .find(({ log, highWatermark }) =>
-      read(log, highWatermark, log.end, Infinity).some((batch) => !batch.transactional && hasKey(batch)),
-    );
+  const waiting = listUnreplicated(replicas).find(({ log, highWatermark }) =>
+    read(log, highWatermark, log.end, Infinity).some((batch) => !batch.transactional && hasKey(batch)),
+  );
   if (!waiting) return tableGet(offsets, key)?.offset;
   const isReplicated = (batch: Batch): boolean => batch.base < waiting.highWatermark && hasKey(batch);
   const batch = waiting.log.chunks.findLast((chunk) => chunk.findLast(isReplicated))?.findLast(isReplicated);
