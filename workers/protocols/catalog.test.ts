@@ -60,6 +60,13 @@ test('the source of a built-in scenario expands to the same with its own protoco
   }
 });
 
+test('a system with a broker is read with the protocols of its parts alone', async () => {
+  const { simulator, loaded } = watchedSimulator();
+  const text = 'parts: { users: { is: clients, calls: api }, api: { is: service, publishes: mq }, mq: mqtt }';
+  expect((await simulator.readShort(text)).ok).toBe(true);
+  expect([...loaded].toSorted()).toEqual(['mqtt', 'service', 'tcp']);
+});
+
 test.each([
   [{ set: { transport: 'tcp' } }],
   [{ bugs: [registry.find(({ protocol }) => protocol.name === 'tcp')!.bugs[0]!.name] }],
