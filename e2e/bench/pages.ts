@@ -28,3 +28,19 @@ export async function inFreshPage<Value>(
     await context.close();
   }
 }
+
+/** In seconds. `cpu` is that of the page's process, with its worker. */
+export type Took = { readonly wall: number; readonly cpu: number };
+
+export async function timed(browser: Browser, work: () => Promise<void>): Promise<Took> {
+  const session = await browser.newBrowserCDPSession();
+  const cpuTime = async (): Promise<number> => {
+    const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+    return processInfo.reduce((sum, { type, cpuTime: own }) => sum + (type === 'renderer' ? own : 0), 0);
+  };
+  const [cpu, start] = [await cpuTime(), performance.now()];
+  await work();
+  const took = { wall: (performance.now() - start) / 1000, cpu: (await cpuTime()) - cpu };
+  await session.detach();
+  return took;
+}

@@ -7,7 +7,7 @@ import { median } from '../../workers/dev/bench/support/measure.ts';
 import { goal, table } from '../../workers/dev/bench/support/table.ts';
 import { button, now, visit, WORK } from '../support/person.ts';
 import { listScriptSizes } from '../support/script-size.ts';
-import { inFreshPage } from './pages.ts';
+import { inFreshPage, timed, type Took } from './pages.ts';
 
 /** So long that it is still being computed when the measurement ends. */
 const SYSTEM = `parts:
@@ -23,22 +23,6 @@ const SPEED = '10';
 const PACE_GOAL = 2;
 const SCRIPT_GOAL_KB = 450;
 const ROUNDS = Number(process.env['NETSPLIT_BENCH_ROUNDS'] ?? 3);
-
-/** In seconds. `cpu` is that of the page's process, with its worker. */
-type Took = { readonly wall: number; readonly cpu: number };
-
-async function timed(browser: Browser, work: () => Promise<void>): Promise<Took> {
-  const session = await browser.newBrowserCDPSession();
-  const cpuTime = async (): Promise<number> => {
-    const { processInfo } = await session.send('SystemInfo.getProcessInfo');
-    return processInfo.reduce((sum, { type, cpuTime: own }) => sum + (type === 'renderer' ? own : 0), 0);
-  };
-  const [cpu, start] = [await cpuTime(), performance.now()];
-  await work();
-  const took = { wall: (performance.now() - start) / 1000, cpu: (await cpuTime()) - cpu };
-  await session.detach();
-  return took;
-}
 
 const service = (page: Page): Locator =>
   page.getByRole('region', { name: 'System', exact: true }).getByRole('button', { name: /^api\b/ });

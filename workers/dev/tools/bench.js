@@ -39,6 +39,7 @@ const pageParts = new Map([
   ['steps', ['steps']],
   ['request', ['request']],
   ['system', ['system']],
+  ['designs', ['designs']],
   ['page', ['page', 'large', 'spacetime']],
   ['monkey', ['monkey']],
 ]);
