@@ -8,6 +8,7 @@ import { SECOND } from '../workers/core/model/time.ts';
 import { builtinScenarios, catalog, readLink, writeLink } from './support/bundle.ts';
 import {
   alertSaying,
+  answerCard,
   button,
   drawer,
   drawerView,
@@ -198,6 +199,22 @@ test('an export that is stopped gives no file', async ({ page }) => {
   await button(page, 'Stop').click();
   await Promise.all([page.waitForEvent('download'), csv.click()]);
   expect(files).toEqual(['routing-two-ways.csv']);
+});
+
+test('a long comparison shows its progress, and gives the answer so far on demand', async ({ page }) => {
+  const text = `parts:
+  users: { is: clients, rate: 100/s, calls: api }
+  api: { is: service, count: 2, workers: 4, work: 10ms }
+until: 1d`;
+  await offerFile(page, { name: 'long.yaml', mimeType: 'text/yaml', buffer: Buffer.from(text) });
+  await page.locator('[data-part=api]').click({ position: { x: 12, y: 12 }, ...WORK });
+  await button(page, /^Crash/)
+    .first()
+    .click();
+  await expect(page.getByRole('progressbar', { name: 'Comparing both runs' })).toBeVisible(WORK);
+  await button(page, 'Answer now').press('Enter');
+  await expect(answerCard(page)).toContainText('Result so far.', WORK);
+  await expect(answerCard(page)).toBeFocused();
 });
 
 test('a network too large for its protocol says so, and runs', async ({ page }) => {

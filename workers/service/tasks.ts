@@ -31,8 +31,14 @@ export class Tasks {
    * next `stop(task)` ends all the wrapped generators, even those that have not begun.
    */
   stoppable(task: Task): Track {
+    const isStopped = this.watch(task);
+    return (work, progress) => this.reported(task, work, progress, isStopped);
+  }
+
+  /** @returns a test of whether the task has been stopped since this call */
+  watch(task: Task): () => boolean {
     const stops = this.#stops.get(task);
-    return (work, progress) => this.reported(task, work, progress, () => this.#stops.get(task) !== stops);
+    return () => this.#stops.get(task) !== stops;
   }
 
   /** Wraps a generator so that it reports its progress. Without `isStopped`, it cannot be ended by `stop`. */

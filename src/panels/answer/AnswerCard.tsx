@@ -20,6 +20,7 @@ import { AnswerButtons } from './AnswerButtons.tsx';
 import { AnswerFigures } from './AnswerFigures.tsx';
 import { AnswerText } from './AnswerText.tsx';
 import { Change, DroppedFaults } from './Change.tsx';
+import { Comparing } from './Comparing.tsx';
 import { Hint } from './Hint.tsx';
 import { PartsAlone } from './PartsAlone.tsx';
 import { SuggestionButton } from './SuggestionButton.tsx';
@@ -159,6 +160,7 @@ function Story({ session: focused, followed, runs, asked, compareSettings }: Sto
     >
       <AnsweredRun asked={asked} />
       <Paragraph session={session} answer={answer} />
+      {answer === undefined ? <Comparing session={session} /> : null}
     </KeyStepList>
   );
 }
@@ -204,6 +206,7 @@ function AnswerInEach({ runs, actedIn }: InEachProps): ReactNode {
           <Paragraph session={session} answer={answer} />
         </div>
       ))}
+      {actedRuns.some(({ answer }) => answer === undefined) ? <Comparing session={actedIn[0]!} /> : null}
     </KeyStepList>
   );
 }
@@ -224,12 +227,14 @@ function Sentence({ answer }: Pick<Asked, 'answer'>): ReactNode {
   if (!answer) return text('answer.working');
   if (!answer.ok) return text(runtimeKey(answer.problem.key), answer.problem.args);
   if (!answer.value) return null;
-  const { from, shownAt } = answer.value;
+  const { from, shownAt, stoppedAt } = answer.value;
   // Without its label, the end of the run would be taken for the moment on the stage.
   const isAboutLater = shownAt.time !== from;
   return (
     <>
-      {isAboutLater ? <span className="hint">{text('answer.final')}</span> : null}
+      {isAboutLater ? (
+        <span className="hint">{text(stoppedAt === null ? 'answer.final' : 'answer.partial')}</span>
+      ) : null}
       <AnswerText answer={answer.value} />
     </>
   );

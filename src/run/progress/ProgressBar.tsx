@@ -1,10 +1,8 @@
 import { useEffect, useEffectEvent, useState, type ReactNode } from 'react';
-import type { Progress, Simulator, Task } from '../../../workers/service/contract.ts';
+import type { Simulator, Task } from '../../../workers/service/contract.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
-
-/** The interval at which the worker is polled for progress (ms). */
-const INTERVAL = 200;
+import { useProgress } from './useProgress.ts';
 
 export type ProgressProps = {
   readonly simulator: Pick<Simulator, 'progress'>;
@@ -17,28 +15,14 @@ export type ProgressProps = {
 /** Shows the progress of the worker's task, with a Stop button. */
 export function ProgressBar({ simulator, task, stop, waiting }: ProgressProps): ReactNode {
   const text = useText();
-  const [progress, setProgress] = useState<Progress | null>(null);
   const [stopping, setStopping] = useState(false);
   const stopAgain = useEffectEvent(stop);
+  const progress = useProgress(simulator, task);
   useEffect(() => {
-    let wanted = true;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const ask = async (): Promise<void> => {
-      // If the worker has died, the session tells the user, so the error is ignored here.
-      const answer = await simulator.progress(task).catch(() => null);
-      if (!wanted) return;
-      setProgress(answer);
-      // The user pressed Stop, but the worker still reports progress. An operation may consist of several requests, and
-      // the next may have begun, so send Stop again.
-      if (stopping && answer) stopAgain();
-      timer = setTimeout(() => void ask(), INTERVAL);
-    };
-    void ask();
-    return () => {
-      wanted = false;
-      clearTimeout(timer);
-    };
-  }, [simulator, task, stopping]);
+    // The user pressed Stop, but the worker still reports progress. An operation may consist of several requests, and
+    // the next may have begun, so send Stop again.
+    if (stopping && progress) stopAgain();
+  }, [stopping, progress]);
   const press = (): void => {
     setStopping(true);
     stop();

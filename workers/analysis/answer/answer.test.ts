@@ -37,6 +37,19 @@ const start = (text: string) => kernelOf({ scenario: expandShort(parse(text), re
 
 const cuts = (...links: string[]): Suggestion => ({ do: links.map((link) => ({ kind: 'cut', link })) });
 
+test('a comparison that is stopped halfway answers for the time until then, and says so', () => {
+  const crashed = kernelOf({
+    scenario: expandShort(parse(`${SHOP}events: [{ at: 0.5s, crash: db }]`), registry).scenario,
+    registry,
+  });
+  let done = 0;
+  const waiting = { hear: (fraction: number) => void (done = fraction), isStopped: () => done >= 0.5 };
+  const answered = finish(answerChange([start(SHOP), crashed], BEGINNING, {}, waiting));
+  expect(answered.until / 1e9).toBeCloseTo(2, 0);
+  expect(answered.stoppedAt).toBe(answered.until);
+  expect(answered.measured.find(({ name }) => name === 'failed')!.with).toBeGreaterThan(50);
+});
+
 const keysOf = ({ sentences }: Answered) => sentences.map(({ key }) => key.replace('answer.', ''));
 
 /** A column of the table, by the names of its rows. */

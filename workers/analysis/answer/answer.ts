@@ -10,7 +10,7 @@ import { CALM, outagesSince } from '../../core/model/work/recovery.ts';
 import { listChangedFigures } from './changed-figures.ts';
 import { describeDifferences } from './differences.ts';
 import { describeResults } from './result.ts';
-import { outlastDeadline, outlastDetection, outlastFailover, runBoth, type TwoRuns } from './two-runs.ts';
+import { outlastDeadline, outlastDetection, outlastFailover, runBoth, type TwoRuns, type Waiting } from './two-runs.ts';
 import { judgeWritten, wantedBy, type JudgedResult } from './written.ts';
 
 /** The user is waiting, so two long runs are compared over at most this many events in total. */
@@ -39,10 +39,11 @@ export function* answerChange(
   kernels: readonly [without: Kernel, changed: Kernel],
   from: Address,
   suggestion: Suggestion = {},
+  waiting?: Waiting,
 ): Pausable<Answered> {
   const eventsMax = (suggestion.expect ?? suggestion.answer) ? WRITTEN_EVENTS_MAX : EVENTS_MAX;
   const limit = answerLimit(suggestion, from.time, kernels[0].setup.scenario.opening.time);
-  const runs = yield* runBoth(kernels, from, wantedBy(suggestion, kernels[1]), eventsMax, limit);
+  const runs = yield* runBoth(kernels, from, wantedBy(suggestion, kernels[1]), eventsMax, { limit, waiting });
   const ofWritten = judgeWritten(suggestion, runs);
   const period = { from: runs.from, until: runs.until, stoppedAt: runs.isCutShort ? runs.until : null };
   if (ofWritten.written) {
@@ -62,7 +63,8 @@ export function* answerChange(
   // The kernels cannot go back, so this answer is taken before they run on.
   const atEnd = describe(judged);
   const longer = yield* outlastTimers(judged);
-  return longer ? describe(longer) : atEnd;
+  const answered = longer ? describe(longer) : atEnd;
+  return waiting?.isStopped() ? { ...answered, stoppedAt: answered.until } : answered;
 }
 
 /** An earlier fault's outage counts only while it lasts: it shows nothing of whether this change has been noticed. */

@@ -26,12 +26,16 @@ export const DETECTION_SETTLINGS = 3;
 /** Two runs go beyond their end only up to this many events. */
 const EXTENDED_EVENTS_MAX = 300_000;
 
+/** Whoever waits for a comparison. It hears how much is done, from 0 to 1, and may end the runs where they are. */
+export type Waiting = { hear(fraction: number): void; isStopped(): boolean };
+
 export type TwoRuns = {
+  readonly waiting: Waiting | undefined;
   readonly without: RunWatch;
   readonly with: RunWatch;
   readonly from: Nanoseconds;
   readonly until: Nanoseconds;
-  /** The runs were too long, and `until` is before their end. */
+  /** The runs were too long or were stopped, and `until` is before their end. */
   readonly isCutShort: boolean;
 };
 
@@ -63,15 +67,25 @@ const countEvents = (first: RunWatch, second: RunWatch): number => first.kernel.
  * @param eventsLast at this total of events, both stop at the end of their instant
  * @returns the time up to which both runs are computed
  */
-function* advance(first: RunWatch, second: RunWatch, end: Nanoseconds, eventsLast: number): Pausable<Nanoseconds> {
+function* advance(
+  runs: Omit<TwoRuns, 'until' | 'isCutShort'>,
+  end: Nanoseconds,
+  eventsLast: number,
+): Pausable<Nanoseconds> {
+  const { without: first, with: second, from, waiting } = runs;
   let now = Infinity;
+  let isStopped = false;
   for (let events = 1; ; events++) {
     const run = nextTimeOf(first) <= nextTimeOf(second) ? first : second;
     if (nextTimeOf(run) > end) return end;
-    if (countEvents(first, second) >= eventsLast && nextTimeOf(run) > now) return now;
+    if ((isStopped || countEvents(first, second) >= eventsLast) && nextTimeOf(run) > now) return now;
     now = nextTimeOf(run);
     run.step(end);
-    if (events % PAUSE_EVENTS === 0) yield;
+    if (events % PAUSE_EVENTS > 0) continue;
+    const eventsLeft = Math.max(0, eventsLast - countEvents(first, second));
+    waiting?.hear(Math.max((now - from) / Math.max(1, end - from), events / (events + eventsLeft)));
+    yield;
+    isStopped = waiting?.isStopped() ?? false;
   }
 }
 
@@ -103,23 +117,24 @@ export function* runBoth(
   from: Address,
   wanted: Wanted,
   eventsMax: number,
-  limit: Nanoseconds = Infinity,
+  { limit = Infinity, waiting }: { readonly limit?: Nanoseconds; readonly waiting?: Waiting | undefined } = {},
 ): Pausable<TwoRuns> {
   for (const kernel of kernels) yield* runTo(kernel, from);
   const without = new RunWatch(kernels[0], from.time, wanted);
   const changed = new RunWatch(kernels[1], from.time, wanted);
   const end = Math.min(limit, Math.max(...kernels.map(({ setup }) => endOf(setup, from.time))));
-  const until = yield* advance(without, changed, end, countEvents(without, changed) + eventsMax);
-  return conclude({ without, with: changed, from: from.time, until, isCutShort: until < end });
+  const runs = { without, with: changed, from: from.time, waiting };
+  const until = yield* advance(runs, end, countEvents(without, changed) + eventsMax);
+  return conclude({ ...runs, until, isCutShort: until < end });
 }
 
 /** Runs on beyond the scenario's end, second by second. @throws InputError where a run halts */
 function* extend(runs: TwoRuns, goesOn: (report: WorkReport, elapsed: Nanoseconds) => boolean): Pausable<TwoRuns> {
   const { without, with: changed, from } = runs;
-  const hasEventsLeft = (): boolean => countEvents(without, changed) < EXTENDED_EVENTS_MAX;
+  const mayGoOn = (): boolean => countEvents(without, changed) < EXTENDED_EVENTS_MAX && !runs.waiting?.isStopped();
   let { until } = runs;
-  while (hasEventsLeft() && goesOn(changed.report(until), until - from)) {
-    until = yield* advance(without, changed, until + SECOND, EXTENDED_EVENTS_MAX);
+  while (mayGoOn() && goesOn(changed.report(until), until - from)) {
+    until = yield* advance(runs, until + SECOND, EXTENDED_EVENTS_MAX);
     yield;
   }
   return conclude({ ...runs, until });

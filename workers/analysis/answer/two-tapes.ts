@@ -7,6 +7,7 @@ import { BEGINNING } from '../runs/run.ts';
 import { answerChange, type Answered } from './answer.ts';
 import { dropsSuggested } from './branches.ts';
 import { findParting } from './parting.ts';
+import type { Waiting } from './two-runs.ts';
 
 /**
  * @param asked the scenario's suggestion and the moment of its action, if its question is about these two runs
@@ -16,11 +17,12 @@ export function* answerTapes(
   unchanged: Tape,
   changed: Tape,
   asked: { readonly suggestion: Suggestion; readonly from: Address } | null,
+  waiting?: Waiting,
 ): Pausable<Answered & { readonly isSuggested: boolean }> {
   const from = asked?.from ?? findParting(unchanged.setup, changed.setup) ?? BEGINNING;
   const dropping = asked?.suggestion.in === 'A' && asked.suggestion.compares ? unchanged : changed;
   const isSuggested = asked !== null && (yield* dropsSuggested(dropping, asked.suggestion, from));
   const starts = [yield* kernelBefore(unchanged, from.time), yield* kernelBefore(changed, from.time)] as const;
   const kernels = [unchanged.readFrom(starts[0].world), changed.readFrom(starts[1].world)] as const;
-  return { ...(yield* answerChange(kernels, from, isSuggested ? asked.suggestion : {})), isSuggested };
+  return { ...(yield* answerChange(kernels, from, isSuggested ? asked.suggestion : {}, waiting)), isSuggested };
 }

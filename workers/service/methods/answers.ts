@@ -1,11 +1,12 @@
 /** Compares a branch with the same run without its change, or with the run beside it. */
 import type { PreparedAnswer } from '../../analysis/answer/prepared.ts';
+import type { Waiting } from '../../analysis/answer/two-runs.ts';
 import type { BranchAnswer, BranchEdit, BranchInfo, Compared, PartAlone, Result, RunBranch } from '../contract.ts';
 import { listDropped } from '../../core/contract/source-edits.ts';
 import { beginsAgain, changesRun } from '../../core/model/presentation/suggestion.ts';
 import { algorithmCode, type Scenario } from '../../core/model/scenario.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../../core/tape/keyframes.ts';
-import { interventionsAfterEdit, Tape } from '../../core/tape/tape.ts';
+import { interventionsAfterEdit, Tape, type Pausable } from '../../core/tape/tape.ts';
 import { actionIdOf, inOrder } from '../../core/model/intervention.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
@@ -107,6 +108,16 @@ async function prepareAnswer({ jobs, runs, catalog }: Service, run: Run, tape: T
   if (beginsAgain(scenario.suggestion)) await registryFor(scenario, catalog);
 }
 
+/** Reports the progress of a comparison. A stop does not cancel it, but ends it with the answer so far. */
+function awaited<Answer>({ tasks }: Service, compare: (waiting: Waiting) => Pausable<Answer>): Pausable<Answer | null> {
+  let fraction = 0;
+  const waiting = {
+    hear: (done: number) => void (fraction = Math.max(fraction, done)),
+    isStopped: tasks.watch('answer'),
+  };
+  return tasks.reported('answer', compare(waiting), () => ({ fraction }));
+}
+
 /** @param isLatest false once the run has a newer question */
 export async function answerBranch(
   service: Service,
@@ -138,7 +149,12 @@ export async function answerBranch(
   const { tape, branch: without, original, from } = withStarts.find((each) => each.from) ?? withStarts.at(-1)!;
   const asked = from && { suggestion: original.suggestion!, from };
   const prepared = asked && preparedAnswers.get(tape);
-  const steps = prepared?.isAbout(tape.setup, setup) ? prepared.finish() : answerTapes(tape, branch.tape, asked);
+  // An author's answer is about the end of the runs, so it cannot be had earlier.
+  const compare = () =>
+    asked
+      ? answerTapes(tape, branch.tape, asked)
+      : awaited(service, (waiting) => answerTapes(tape, branch.tape, null, waiting));
+  const steps = prepared?.isAbout(tape.setup, setup) ? prepared.finish() : compare();
   // An answer that could be prepared is short, and need not wait for the key steps.
   const urgency = prepared?.isDone ? Urgency.ahead : Urgency.comparison;
   return resultOf(async () => {

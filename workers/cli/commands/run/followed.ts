@@ -37,8 +37,8 @@ export async function prepareFollowing(example: Example, setup: Setup, catalog: 
   if (!canFollow(tape, wording)) {
     throw new CommandError('--follow: this protocol’s work cannot be followed; docs/following.md lists those that can');
   }
-  return (to: Nanoseconds) => {
-    const followed = finish(follow(tape, { example, from: 0, to }, wording, to));
+  return (to: Nanoseconds, onPause: () => void) => {
+    const followed = finish(follow(tape, { example, from: 0, to }, wording, to), onPause);
     return followed && describeFollowed(followed, setup);
   };
 }

@@ -3,11 +3,16 @@ import type { Answered } from '../../../analysis/answer/answer.ts';
 import type { AddressedIntervention } from '../../../core/model/intervention.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { InputError } from '../../../io/text/input-error.ts';
-import type { Catalog } from '../../../protocols/catalog.ts';
 import { endAtAnswer, type Result } from '../../../service/contract.ts';
 import { createSimulator } from '../../../service/simulator.ts';
 import { CommandError } from '../../system/terminal.ts';
 import { isSameAction } from '../../../core/model/same-action.ts';
+import type { Context } from '../shared/context.ts';
+
+export const EXPLAINING = 'Finding the key steps, and what each part does alone';
+
+/** How often the simulator is asked for its progress (ms). */
+const INTERVAL = 200;
 
 function valueOf<Value>(result: Result<Value>): Value {
   if (!result.ok) throw new InputError(result.problem.key as InputError['key'], result.problem.args);
@@ -18,12 +23,18 @@ function valueOf<Value>(result: Result<Value>): Value {
 export async function answerLastAction(
   scenario: Scenario,
   actions: readonly AddressedIntervention[],
-  catalog: Catalog,
+  { catalog, terminal }: Context,
 ) {
   if (actions.length === 0) throw new CommandError('the file of --with has no action');
   const simulator = createSimulator(catalog);
   const { run } = valueOf(await simulator.open({ scenario }));
+  const showProgress = async (): Promise<void> => {
+    const progress = await simulator.progress('answer');
+    if (progress) terminal.progress?.(`Comparing both runs: ${Math.floor(100 * progress.fraction)}%`);
+  };
+  const timer = setInterval(() => void showProgress(), INTERVAL);
   try {
+    terminal.progress?.('Running up to the last action');
     let branch = 0;
     for (const [index, action] of actions.entries()) {
       const previous = actions[index - 1];
@@ -33,6 +44,7 @@ export async function answerLastAction(
     }
     const answer = valueOf(await simulator.answer(run, branch, { kind: 'without' }))!;
     const answered: Answered = { results: [], measured: [], ...answer };
+    terminal.progress?.(EXPLAINING);
     const sent = actions.filter((action) => action.do.kind === 'request').map(({ id }) => id);
     const followed = await simulator.follow(run, branch, { sent });
     const { steps } = followed ?? endAtAnswer((await simulator.keySteps(run, branch))!, [answer]);
@@ -43,6 +55,7 @@ export async function answerLastAction(
     const doesNothing = last.every(({ id }) => marks.find((mark) => mark.id === id)?.applied === false);
     return { answered, steps, followed, alone, isSuggested: answer.isSuggested, doesNothing };
   } finally {
+    clearInterval(timer);
     await simulator.close(run);
   }
 }

@@ -141,6 +141,12 @@ function countsTable({ headline, groups }: WorkReport, unit: HeadlineUnit): stri
   );
 }
 
+/** The totals of a run, as two lines of a table. */
+export function outcomeLines({ folds, world }: Kernel, readAt: Nanoseconds): string[] {
+  const report = folds.report(world, readAt)!;
+  return report.headline.offered > 0 ? countsTable({ ...report, groups: [] }, folds.subject.unit) : [];
+}
+
 function partsTable(parts: readonly PartLoad[]): string[] {
   const percent = (share: number): string => `${Math.round(100 * share)}%`;
   const rows = parts.map(({ name, instances, utilisation, utilisationMax, utilisationPeak, waiting, done, failed }) => [

@@ -6,7 +6,7 @@ import { isAboutEnd, warningsOf } from '../../../io/scenarios/warnings.ts';
 import type { WrittenWarning } from '../../../io/scenarios/written-warning.ts';
 import type { StepTables } from '../../../core/model/presentation/steps.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { nativeDigest, runUntilInterrupted } from '../shared/execution.ts';
+import { nativeDigest, runUntilInterrupted, showPauses } from '../shared/execution.ts';
 import { measuredAt, nextEventBy, summaryOf, usualEnd, type End } from '../../../analysis/run-to-end.ts';
 import { duration, findRun, inputsOf, wholeNumber } from '../../system/input.ts';
 import { interruptedStatus, isInterrupted } from '../../system/interrupt.ts';
@@ -19,7 +19,7 @@ import { checkFormat, stepsWarnings, writeSteps, type StepsOptions } from '../sh
 import { packetWarnings, undecidedWarnings, unsentWarnings } from '../../../analysis/verdicts.ts';
 import { captureOptionsOf, warnOfUnusedMask, type CaptureFlags } from '../shared/capture-options.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
-import { summaryText } from './run-summary.ts';
+import { outcomeLines, summaryText } from './run-summary.ts';
 import { Timeseries } from './timeseries.ts';
 import { outputsOf, RunFiles, type FileOptions } from './run-files.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
@@ -105,17 +105,27 @@ function interruptedText(events: number, lacksFiles: boolean): string {
 
 const INTERRUPTED = { text: 'The command was interrupted.' };
 
-/** @returns null after an interruption */
+/** Letting Node look for a signal costs as much as several events. */
+const PAUSES_A_LOOK = 16;
+
+/**
+ * Where the verdict takes further runs, a terminal shows the first one's result meanwhile.
+ * @returns null after an interruption
+ */
 async function judgeUntilInterrupted(
   kernel: Kernel,
   end: End,
   isSeedGiven: boolean,
-  signal: AbortSignal | undefined,
+  { terminal, signal }: Context,
 ): Promise<Verdict | null> {
   const judging = findVerdict(kernel, end, isSeedGiven);
-  for (let next = judging.next(); ; next = judging.next()) {
+  const rows = terminal.progress && outcomeLines(kernel, measuredAt(kernel, end));
+  const showPause = showPauses(terminal, 'Further runs for the expectations', rows);
+  for (let pauses = 0; ; pauses++) {
+    const next = judging.next();
     if (next.done) return next.value;
-    if (await isInterrupted(signal)) return null;
+    showPause();
+    if (pauses % PAUSES_A_LOOK === 0 && (await isInterrupted(signal()))) return null;
   }
 }
 
@@ -216,13 +226,13 @@ export async function run(
     stopped,
   } = await runIntoFiles(kernel, end, options, terminal, signal, reader);
   const isSeedGiven = options.seed !== undefined || recording !== undefined;
-  const verdict = isPartial ? null : await judgeUntilInterrupted(kernel, end, isSeedGiven, signal);
+  const verdict = isPartial ? null : await judgeUntilInterrupted(kernel, end, isSeedGiven, context);
   const interrupted = verdict === null;
   const steps = reader?.read(kernel);
   warnings.push(...warnAtEnd(kernel, end, steps, terminal));
   const partial = { ...(interrupted && { interrupted }), ...(kernel.halt && { halted: true }) };
   const time = measuredAt(kernel, end);
-  const followed = interrupted ? undefined : following?.followUpTo(time);
+  const followed = interrupted ? undefined : following?.followUpTo(time, showPauses(terminal, 'Following'));
   const expectations = verdict?.expectations ?? judgeRun(kernel, time).map((each) => withGaps(each, [INTERRUPTED]));
   const summary = { ...summaryOf(scenario, kernel, digest, end), expectations, warnings, ...partial, followed };
   if (steps) await writeSteps(steps, summary, summary.violations, options, terminal);

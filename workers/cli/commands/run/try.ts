@@ -23,8 +23,9 @@ import { registryFor } from '../../../io/scenarios/needs.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
 import { CommandError, jsonText, table, linesText } from '../../system/terminal.ts';
 import { describeSteps, findSuggestedSteps, metricName } from './key-steps.ts';
-import { answerLastAction } from './last-action.ts';
+import { answerLastAction, EXPLAINING } from './last-action.ts';
 import { addedInterventions, loadScenario, prepared, type ScenarioOptions } from '../shared/prepare.ts';
+import { showPauses } from '../shared/execution.ts';
 import { noEffect } from '../../unused-options.ts';
 import { warn } from '../shared/warnings.ts';
 import { strictStatus, type StrictOptions } from '../../system/strict.ts';
@@ -140,9 +141,9 @@ export async function trySuggestion(context: Context, name: string, options: Try
   const last =
     options.with === undefined
       ? null
-      : await answerLastAction(scenario, addedInterventions(options.with, run), catalog);
+      : await answerLastAction(scenario, addedInterventions(options.with, run), context);
   if (last?.doesNothing) terminal.fail(`netsplit: ${noEffect('The last action of --with', 'on its target')}`);
-  const answered = last?.answered ?? finish(answerSuggestion(run));
+  const answered = last?.answered ?? finish(answerSuggestion(run), showPauses(terminal, 'Comparing both runs'));
   const question =
     last?.isSuggested === false
       ? { text: scenario.opening.beside ? 'What changed in run A?' : 'What changed?' }
@@ -151,6 +152,7 @@ export async function trySuggestion(context: Context, name: string, options: Try
   if (stoppedAt !== null && results.length > 0) {
     throw new CommandError('the two runs have too many events to judge their expectations: shorten "until"');
   }
+  terminal.progress?.(EXPLAINING);
   const story = last ?? (await findSuggestedSteps(run, found.scenario, catalog));
   if ('missing' in story) warn([{ key: 'warning.key-step', args: { step: JSON.stringify(story.missing) } }], terminal);
   const keySteps = describeSteps(story.steps, run);
@@ -182,6 +184,7 @@ async function judgeActed(run: Runnable, hasResults: boolean, options: TryOption
   const isSeedGiven = options.seed !== undefined;
   const acted = { ...scenario, interventions: [...scenario.interventions, ...addedInterventions(options.with, run)] };
   const subject = options.with === undefined ? {} : { subject: 'With the actions of --with, the scenario' };
+  context.terminal.progress?.('Judging the expectations');
   const gaps = await judgeAsWritten({ scenario: acted, registry }, context, { ...subject, isSeedGiven });
   const isEmpty = !hasResults && !scenario.expect?.length;
   const unchecked = isEmpty && 'There is nothing to check: the suggestion has no "expect".';

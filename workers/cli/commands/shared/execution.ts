@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { Digest } from '../../../core/tape/digest.ts';
+import { PAUSE_EVENTS } from '../../../core/tape/tape.ts';
 import type { Kernel } from '../../../core/kernel/kernel.ts';
 import { slices, type End, type Visit } from '../../../analysis/run-to-end.ts';
 import { isInterrupted } from '../../system/interrupt.ts';
@@ -41,4 +42,10 @@ export function nativeDigest(): Digest {
     hash: (previous) => createHash('sha256').update(previous).update(lines.bytes).digest('hex'),
     clear: () => lines.clear(),
   });
+}
+
+/** @returns a function to call at each pause of long work, which shows roughly how many events it has computed */
+export function showPauses(terminal: Terminal, doing: string, rows?: readonly string[]): () => void {
+  let pauses = 0;
+  return () => terminal.progress?.(`${doing}: ${++pauses * PAUSE_EVENTS} events`, rows);
 }
