@@ -9,8 +9,6 @@ import { CommandError } from '../../system/terminal.ts';
 import { isSameAction } from '../../../core/model/same-action.ts';
 import type { Context } from '../shared/context.ts';
 
-export const EXPLAINING = 'Finding the key steps, and what each part does alone';
-
 /** How often the simulator is asked for its progress (ms). */
 const INTERVAL = 200;
 
@@ -44,7 +42,7 @@ export async function answerLastAction(
     }
     const answer = valueOf(await simulator.answer(run, branch, { kind: 'without' }))!;
     const answered: Answered = { results: [], measured: [], ...answer };
-    terminal.progress?.(EXPLAINING);
+    terminal.progress?.('Finding the key steps, and what each part does alone');
     const sent = actions.filter((action) => action.do.kind === 'request').map(({ id }) => id);
     const followed = await simulator.follow(run, branch, { sent });
     const { steps } = followed ?? endAtAnswer((await simulator.keySteps(run, branch))!, [answer]);

@@ -23,7 +23,7 @@ import { registryFor } from '../../../io/scenarios/needs.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
 import { CommandError, jsonText, table, linesText } from '../../system/terminal.ts';
 import { describeSteps, findSuggestedSteps, metricName } from './key-steps.ts';
-import { answerLastAction, EXPLAINING } from './last-action.ts';
+import { answerLastAction } from './last-action.ts';
 import { addedInterventions, loadScenario, prepared, type ScenarioOptions } from '../shared/prepare.ts';
 import { showPauses } from '../shared/execution.ts';
 import { noEffect } from '../../unused-options.ts';
@@ -152,7 +152,6 @@ export async function trySuggestion(context: Context, name: string, options: Try
   if (stoppedAt !== null && results.length > 0) {
     throw new CommandError('the two runs have too many events to judge their expectations: shorten "until"');
   }
-  terminal.progress?.(EXPLAINING);
   const story = last ?? (await findSuggestedSteps(run, found.scenario, catalog));
   if ('missing' in story) warn([{ key: 'warning.key-step', args: { step: JSON.stringify(story.missing) } }], terminal);
   const keySteps = describeSteps(story.steps, run);
