@@ -1,6 +1,7 @@
 // Each picture is set up in English, and then taken in both languages.
 import { writeFile } from 'node:fs/promises';
 import type { Page } from 'playwright/test';
+import { weakSpots } from '../support/design.ts';
 import {
   button,
   cutByScissors,
@@ -8,6 +9,7 @@ import {
   goTo,
   link,
   node,
+  openFile,
   openGallery,
   openScenario,
   placeOnLink,
@@ -156,6 +158,14 @@ test('build a system', async ({ page }) => {
   await button(page, 'Parts').click();
   await button(page, /^api /).click();
   await screenshot(page, 'system');
+});
+
+test('find weak spots', async ({ page }) => {
+  await openFile(page, 'examples/before.yaml');
+  await button(page, 'Find weak spots').click();
+  await expect(weakSpots(page)).toContainText('ads hangs', WORK);
+  await expect(page.getByRole('progressbar')).toBeHidden(WORK);
+  await screenshot(page, 'weak-spots');
 });
 
 test('sweep', async ({ page }) => {
