@@ -44,6 +44,7 @@ export function rangeOfSetting(settings: Settings | undefined, name: string): Ra
     presets: _presets,
     follows: _follows,
     group: _group,
+    partGroup: _partGroup,
     live: _live,
     filled: _filled,
     ...range

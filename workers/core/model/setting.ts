@@ -90,6 +90,8 @@ export type Setting = SettingOf<Shape> & {
    * The setting's group in the settings dialog. The group's heading has the translation key `setting.group.<group>`.
    */
   readonly group?: string;
+  /** Names the kinds of a system's parts that take the setting. */
+  readonly partGroup?: string;
   /**
    * The UI control for changing the setting during a run. Without it, the page offers the setting only before a run.
    */

@@ -7,7 +7,7 @@ import { kafkaSettings, mqttSettings, rabbitmqSettings } from '../../brokers/pub
 import { raftSettings } from '../../consensus/public.ts';
 import { replicationSettings } from '../../applications/public.ts';
 import { cacheSettings } from '../service/cache.ts';
-import { autoscalingFields, serviceSettings as service, targetFields } from '../service/settings.ts';
+import { autoscalingFields, serviceSettings as service, settingsOfGroup, targetFields } from '../service/settings.ts';
 
 /**
  * An arrow names other parts. `publishes` and `consumes` may name a topic too, as `PART/TOPIC`: for RabbitMQ that is
@@ -56,28 +56,15 @@ const retryBudget = { type: 'number', default: 0, minimum: 0, maximum: 100, unit
 const callShares = { type: 'number', list: true, default: [], minimum: 0, maximum: 1 } as const;
 const rateLimit = { rateLimit: { ...service.rateLimit, unit: 'rate' }, rateBurst: service.rateBurst } as const;
 
-const working = {
-  ...pickSettings(service, [
-    'workers',
-    'work',
-    'distribution',
-    'shape',
-    'queueLimit',
-    'discipline',
-    'warmUp',
-    'coldFactor',
-  ]),
-  errors: { ...service.errors, unit: 'share' },
-  ...pickSettings(service, ['deadlines', 'responseBytes']),
-} as const;
+const working = { ...settingsOfGroup('work'), errors: { ...service.errors, unit: 'share' } } as const;
 
 const calling = {
   ...pickSettings(service, ['timeout', 'retries', 'backOff']),
   retryBudget,
-  ...pickSettings(service, ['breaker', 'breakerRate', 'breakerTime', 'hedge', 'preferLocal']),
+  ...settingsOfGroup('calls'),
   /** The size of each instance's connection pool to each database server; 0: it uses the database's connections. */
   pool: { type: 'integer', default: 0, minimum: 0, maximum: 100_000 },
-  ...pickSettings(service, ['poolMin', 'poolTimeout', 'poolWaits']),
+  ...settingsOfGroup('pool'),
 } as const;
 
 const { timeout, retries, optional, share, write, async, hedge, fanOut, pool, hold, perConnection } = targetFields;
@@ -86,15 +73,8 @@ const failureOptions = { timeout, retries, optional };
 export const callOptions = { ...failureOptions, share, write, async, hedge, fanOut, pool, hold, perConnection };
 
 /** The settings of a part's control plane. */
-export const supervisionSettings = pickSettings(service, [
-  'restartBackOff',
-  'restartedBy',
-  'killAfter',
-  'readyAfter',
-  'maxSurge',
-  'maxUnavailable',
-]);
-const lifecycle = { ...pickSettings(service, ['deregisterAfter', 'gracePeriod']), ...supervisionSettings } as const;
+export const supervisionSettings = settingsOfGroup('supervision');
+const lifecycle = { ...settingsOfGroup('stopping'), ...supervisionSettings } as const;
 
 /** `count` of a service with an autoscaler. The defaults are those of Kubernetes, which has none for `startup`. */
 export const basicScalingSettings = {
@@ -159,9 +139,8 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       ...pickSettings(service, ['arrivals', 'burst', 'users', 'think', 'requests', 'start']),
       /** A factor on the load that `rate`, `users` or `trace` specify. */
       scale: { type: 'number', default: 1, minimum: 0.001, maximum: 1_000_000 },
-      trace: service.trace,
+      ...settingsOfGroup('load'),
       keys: { ...service.keys, default: 1000 },
-      skew: service.skew,
       writes: { ...service.writes, unit: 'share' },
       ...calling,
       timeout: { ...service.timeout, default: 10 * SECOND },
@@ -219,7 +198,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       count: count(1),
       ...working,
       ...rateLimit,
-      ...pickSettings(service, ['cores', 'parallel', 'async', 'blocking', 'fanOut']),
+      ...settingsOfGroup('handling'),
       callShares,
       ...calling,
       /** The default of the calls to this service. A balancer chooses for each request in any case. */
@@ -228,14 +207,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       ...lifecycle,
       /** The consumer group; empty: the part's name. */
       group: { type: 'text', default: '' },
-      ...pickSettings(service, [
-        'waitForPublish',
-        'outbox',
-        'messageRetries',
-        'messageBackOff',
-        'deadLetter',
-        'idempotent',
-      ]),
+      ...settingsOfGroup('messages'),
     },
     hasSteps: true,
     arrows: { calls: called, publishes: brokerKinds, consumes: brokerKinds },
@@ -265,7 +237,9 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       /** The primary and its replicas. */
       count: count(1, 9),
       connections: { ...service.workers, default: 10 },
-      ...pickSettings(working, ['work', 'distribution', 'shape', 'queueLimit', 'errors', 'deadlines', 'responseBytes']),
+      ...pickSettings(service, ['work', 'distribution', 'shape', 'queueLimit']),
+      errors: working.errors,
+      ...pickSettings(service, ['deadlines', 'responseBytes']),
       /** The queries that run at once; 0: one on each connection. */
       workers: { ...service.workers, default: 0, minimum: 0 },
       /** A request's key chooses the shard, and each shard has `count` servers. */
