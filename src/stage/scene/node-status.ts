@@ -20,8 +20,9 @@ export function statusOf({ paused, clock, processes }: NodeAt, names: DisplayNam
 
 /** How a clock is wrong; empty for one that is about right. */
 export function clockText({ drift, offset }: ClockError = { drift: 0, offset: 0 }): string {
-  if (Math.abs(drift) >= SHOWN_DRIFT_MIN)
+  if (Math.abs(drift) >= SHOWN_DRIFT_MIN) {
     return translate('stage.node.clock', { speed: formatPercent(1 + drift / 1e6) });
+  }
   if (offset === 0) return '';
   return translate('stage.node.offset', { offset: (offset > 0 ? '+' : '−') + formatDuration(Math.abs(offset)) });
 }

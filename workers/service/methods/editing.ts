@@ -27,8 +27,9 @@ async function checkText(before: Scenario, { source }: Scenario): Promise<void> 
 /** An intervention from the page is validated like one in a file. */
 async function checkEdit(edit: BranchEdit, setup: Setup, registry: Registry): Promise<void> {
   const { scenario, interventions } = setup;
-  if (protocolsOf(scenario, setup.registry).some(({ presenter }) => presenter.recorded))
+  if (protocolsOf(scenario, setup.registry).some(({ presenter }) => presenter.recorded)) {
     throw new InputError('capture.fixed');
+  }
   if (isOfRealProcesses(scenario, setup.registry)) throw new InputError('node.recorded');
   if (edit.kind === 'draw') {
     const after = (await loadDrawn()).drawn(scenario, edit.do, registry);

@@ -94,8 +94,9 @@ class RequestTrace implements UnitTrace {
       if (this.#hasExpired) return { en: 'Meanwhile a session has timed out.', zh: '其间有一个会话超时。' };
       return { en: 'By then no znode is ahead of its own.', zh: '此时它前面已没有别的节点。' };
     }
-    if (!isDone || !this.continuesAfterOutcome() || state?.role !== 'client' || state.work.step !== 'waits')
+    if (!isDone || !this.continuesAfterOutcome() || state?.role !== 'client' || state.work.step !== 'waits') {
       return null;
+    }
     const { before } = state.work;
     return { en: `It waits until ${before} is deleted.`, zh: `它要等 ${before} 被删除。` };
   }
