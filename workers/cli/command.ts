@@ -238,7 +238,7 @@ function addSweep({ command, lazily }: Adding): void {
       'no --vary: find the last value of a setting at which the expectations hold (default: the load)',
     )
     .option('--metric <name>', 'a figure of the headline or a metric; may repeat (default: the headline)', repeated)
-    .option('--seeds <range>', 'the seeds of each point (default: 1..5; one for the capacity of a system)')
+    .option('--seeds <range>', 'the seeds of each point (default: 1..5; --limit takes as many as it needs)')
     .option('--set <name=value>', 'a setting that stays the same; may repeat', repeated)
     .option('--bug <name>', 'turn a bug switch on; may repeat', repeated)
     .option('--expect <condition>', EXPECT, repeated)

@@ -1,6 +1,7 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { labelValue, usualExpectations } from '../../../workers/analysis/sweep/report/limit.ts';
+import { labelValue } from '../../../workers/analysis/sweep/report/limit/setting.ts';
+import { usualExpectations } from '../../../workers/analysis/sweep/report/limit/verdict.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { OpenRequest, Problem, Variable } from '../../../workers/service/contract.ts';
 import { formatCount } from '../../base/i18n/format.ts';
@@ -12,6 +13,7 @@ import {
   experimentAddress,
   experiments,
   restoreExperiment,
+  SEEDS_USUAL,
   startExperiment,
   startLimitSearch,
   stopExperiment,
@@ -89,7 +91,7 @@ function firstAsked(variables: readonly Variable[]): Asked {
   const named = (name: string) => variables.find(({ parameter }) => parameter.name === name);
   const rate = variables.find(({ parameter }) => parameter.unit === 'rate');
   const { parameter, suggested } = named('load') ?? rate ?? named('scale') ?? named('links.latency') ?? variables[0]!;
-  return { vary: [{ name: parameter.name, values: suggested }], seeds: 5, until: '', warmUp: '10%' };
+  return { vary: [{ name: parameter.name, values: suggested }], seeds: SEEDS_USUAL, until: '', warmUp: '10%' };
 }
 
 type FormProps = {

@@ -1,6 +1,6 @@
 /** Runs a sweep on one worker per core, and holds the results so far. */
 import { createStore } from 'zustand';
-import { LimitSearch } from '../../../workers/analysis/sweep/report/limit.ts';
+import { LimitSearch, type MeasureSeeds } from '../../../workers/analysis/sweep/report/limit/search.ts';
 import { pointsOf, runAt } from '../../../workers/analysis/sweep/report/points.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import type { Limit, Problem, RunFacts, SweepPlan, SweepRequest, SweepRun } from '../../../workers/service/contract.ts';
@@ -114,6 +114,9 @@ export function startExperiment(facts: RunFacts, asked: Asked, plan: SweepPlan):
   );
 }
 
+/** The form begins with so many seeds. A search for a limit then chooses its own, as it does without `--seeds`. */
+export const SEEDS_USUAL = 5;
+
 /** The typical number of runs per curve in a search for a limit. Two more per seed follow at the end. */
 const RUNS_USUAL = 6;
 
@@ -135,12 +138,12 @@ export function startLimitSearch(facts: RunFacts, asked: Asked, method: SweepPla
   };
   runOnWorkers(facts, asked, read, async ({ pool, take }) => {
     const seeds = Array.from({ length: asked.seeds }, (_, index) => index + 1);
-    await search.run(seeds, async (set, chosen, kind) =>
+    const measure: MeasureSeeds = async (set, chosen, kind) =>
       pool.map(chosen, async (simulator, seed) => {
         const answer = await simulator.sweepRun({ scenario: facts.scenario, set, seed }, { ...method, ...kind });
         return { ...take(answer), seed };
-      }),
-    );
+      });
+    await search.run(seeds, measure, asked.seeds !== SEEDS_USUAL);
     isFound = true;
   });
 }

@@ -1,4 +1,4 @@
-import { KEEPS_UP } from '../../../workers/analysis/sweep/report/limit.ts';
+import { KEEPS_UP } from '../../../workers/analysis/sweep/report/limit/verdict.ts';
 import { spreadOf } from '../../../workers/analysis/sweep/report/points.ts';
 import { explainLimit } from '../../../workers/analysis/sweep/report/prediction-text.ts';
 import { parseExpectation } from '../../../workers/core/model/expectation.ts';

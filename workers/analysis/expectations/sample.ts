@@ -16,7 +16,7 @@ const HARM =
   /^(failed|late|staleReads|writesRepeated|writesUnpublished|stepsNotUndone|dropped\w+|\w+(Lost|Dropped|Refused))$/;
 
 export const isShare = ({ figure }: Expectation): boolean => shareFields.some((field) => field === figure);
-const percentileOf = ({ figure }: Expectation): number => Number(/^delayP(\d+)Ms$/.exec(figure)?.[1]);
+export const percentileOf = ({ figure }: Expectation): number => Number(/^delayP(\d+)Ms$/.exec(figure)?.[1]);
 
 /** Whether a single bad request misses the expectation, as with `failed == 0` or `reliability >= 100%`. */
 export function allowsNone(text: string): boolean {

@@ -3,7 +3,7 @@ import type { JudgedExpectation } from '../../core/model/expectation.ts';
 import type { Capacity, Fix, Spot, WeakSpots } from '../../core/contract/weak-spots.ts';
 import { formatTime } from '../runs/effect/words.ts';
 import { printPalette, sweepChart } from '../sweep/report/chart.ts';
-import { expectsUsual } from '../sweep/report/limit.ts';
+import { expectsUsual } from '../sweep/report/limit/verdict.ts';
 import { describeKnownLimit, describeNeed, introduceNeeds } from '../sweep/report/prediction-text.ts';
 import { formatRate } from '../weak-spots/report/capacity.ts';
 import { severityOf } from '../weak-spots/report/ranking.ts';

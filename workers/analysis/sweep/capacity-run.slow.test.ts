@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readShort } from '../../io/scenarios/short/yaml.ts';
 import { registry } from '../../protocols/registry.ts';
 import { measure } from './measure.ts';
-import { LOAD_MAX } from './report/solve.ts';
+import { LOAD_MAX } from './report/limit/solve.ts';
 
 test('a rarely called part is seen to be overloaded, although chance sends it little at first', () => {
   // 213 × 0.5% requests a second take 1 s each: 107% of the one worker.

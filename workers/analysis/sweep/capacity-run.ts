@@ -7,12 +7,14 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { isGrowing } from '../../core/model/work/queue.ts';
 import { isWell } from '../../core/model/work/state.ts';
-import { RELIABLE, RELIABILITY_MIN } from './report/limit.ts';
+import { RELIABLE, RELIABILITY_MIN } from './report/limit/verdict.ts';
 
 /** Over this many requests, a 10% overload builds a queue three times as long as random arrivals do. */
 const REQUESTS = 5000;
 /** These measure a part's load to 2.5%. */
 const REQUESTS_AT_BUSIEST = 1600;
+/** A short run needs this share of the requests and events. */
+const SHORT = 1 / 3;
 /** A pilot run ends after so many requests or events. */
 const PILOT = { requests: 1000, events: 50_000 };
 /** In this time a warm system has elected its leaders, and its consumers have caught up. */
@@ -53,16 +55,21 @@ function inspect({ folds, world }: Kernel, time: Nanoseconds) {
 }
 
 /** A rarely called part may look idle by chance, so its load counts with three standard errors on top. */
-function isMeasured({ load, requests }: Saturation): boolean {
-  return requests >= REQUESTS_AT_BUSIEST || load * (1 + 3 * Math.sqrt(2 / requests)) < BUSY;
+function isMeasured({ load, requests }: Saturation, share: number): boolean {
+  return requests >= share * REQUESTS_AT_BUSIEST || load * (1 + 3 * Math.sqrt(2 / requests)) < BUSY;
 }
 
-function hasSeenEnough(reading: ReturnType<typeof inspect>, events: number, isPilot = false): boolean {
+function hasSeenEnough(reading: ReturnType<typeof inspect>, events: number, length: SweepMethod['length']): boolean {
   const { parts, saturations, offered } = reading;
-  if (isPilot) return offered >= PILOT.requests || events >= PILOT.events;
+  if (length === 'pilot') return offered >= PILOT.requests || events >= PILOT.events;
+  const share = length === 'short' ? SHORT : 1;
   // A busy part must itself receive `REQUESTS` requests, however small its share.
   const seen = parts.filter(({ utilisationMax }) => utilisationMax >= BUSY).map((part) => part.done + part.failed);
-  return (Math.min(offered, ...seen) >= REQUESTS && saturations.every(isMeasured)) || events >= EVENTS_MAX;
+  // Refused calls and their retries come in bursts, each of which would end a short run.
+  const countServed = ({ name, requests }: Saturation): number =>
+    (length === 'short' && parts.find((part) => part.name === name)?.done) || requests;
+  const areMeasured = saturations.every((each) => isMeasured({ ...each, requests: countServed(each) }, share));
+  return (Math.min(offered, ...seen) >= share * REQUESTS && areMeasured) || events >= share * EVENTS_MAX;
 }
 
 /** The run's reliability leaves out consumers and async callees, so each group's own is checked too. */
@@ -91,7 +98,7 @@ export class CapacityRun {
    * The times up to which to run, one after the other.
    * @param end null: the run chooses its length
    */
-  *stops(end: Nanoseconds | null, { warmUp, start, isPilot }: SweepMethod): Generator<Nanoseconds> {
+  *stops(end: Nanoseconds | null, { warmUp, start, length }: SweepMethod): Generator<Nanoseconds> {
     const { scenario } = this.#kernel.setup;
     const least = end ?? settlingTime(scenario, start !== undefined);
     const unmeasured = 'time' in warmUp ? warmUp.time : 0;
@@ -105,8 +112,8 @@ export class CapacityRun {
       if (time >= deadline / 10) this.#filled ??= elsewhere;
       const piled = queued + elsewhere - (this.#filled ?? elsewhere);
       this.#isHopeless = time >= least && failed + piled > HOPELESS * Math.max(REQUESTS, offered);
-      const shortest = Math.max(isPilot ? deadline / 2 : Math.max(least, deadline), 2 * unmeasured);
-      const isEnough = time >= shortest && hasSeenEnough(reading, this.#kernel.world.event, isPilot);
+      const shortest = Math.max(length === 'pilot' ? deadline / 2 : Math.max(least, deadline), 2 * unmeasured);
+      const isEnough = time >= shortest && hasSeenEnough(reading, this.#kernel.world.event, length);
       const isOver = this.#kernel.halt || this.#kernel.nextTime === null || time > scenario.horizon * REQUESTS;
       if (this.#isHopeless || (end === null && (isOver || isEnough))) return;
     }

@@ -12,12 +12,14 @@ import { measureWork, outcomesSince } from '../../core/model/work/measure.ts';
 import { noTotals, type Totals } from '../../core/model/work/tally.ts';
 import { judgeRun, readFigures } from '../figures.ts';
 import { measuredAt, nextEventBy, usualEnd, type End } from '../run-to-end.ts';
+import { partName } from '../../protocols/systems/service/load/locate.ts';
 import { describeFailures } from '../../protocols/systems/service/load/words.ts';
 import { WorkRecorder } from '../runs/recorder.ts';
-import { kernelOf } from '../runs/run.ts';
+import { kernelOf, type Runnable } from '../runs/run.ts';
 import { headlineMetrics } from './report/points.ts';
 import { CapacityRun, keepsItsLength, listUnserved } from './capacity-run.ts';
-import { expectsUsual } from './report/limit.ts';
+import { expectsUsual } from './report/limit/verdict.ts';
+import { sumBudgets } from './error-budget.ts';
 import { startSteadily } from './steady-start.ts';
 import { isSteady } from './steady-state.ts';
 import { finish } from '../../core/util/finish.ts';
@@ -137,6 +139,11 @@ function findGaps(kernel: Kernel, end: End, { isOfCapacity, isOfLimit }: SweepMe
   return gaps.length > 0 ? { gaps } : {};
 }
 
+function placeLimit(limit: string, { worldView }: Kernel) {
+  const ends = worldView.links.find(({ id }) => id === limit)?.ends;
+  return { limit, limitParts: ends?.map((node) => partName(worldView, node)) ?? [limit] };
+}
+
 /** `scarce`: the verdicts that further requests could turn. */
 type MeasuredSeed = {
   readonly measurement: Measurement;
@@ -171,7 +178,7 @@ function measureSeed(scenario: Scenario, registry: Registry, method: SweepMethod
   if (missed.length === 0 && method.start && expectsUsual(scenario)) missed.push(...listUnserved(kernel));
   const steady = isSteady(measured.map(({ delays }) => ({ count: delays.histogram.count, sum: delays.sum })));
   const measurement = {
-    ...(capacity && { capacity: { ...capacity, isWarmed, ...(limit && { limit: limit.name }) } }),
+    ...(capacity && { capacity: { ...capacity, isWarmed, ...(limit && placeLimit(limit.name, kernel)) } }),
     ...(system && (describeFailures(system) ?? (limit && { bottleneck: limit.name }))),
     ...(recorder && { work: recorder.read(time) }),
     metrics: {
@@ -196,29 +203,36 @@ function measureSeed(scenario: Scenario, registry: Registry, method: SweepMethod
   return { measurement, run, scarce };
 }
 
-/** Measures one run. With `firstSeed`, its verdicts may rest on further seeds; its figures never do. */
-export function measure(scenario: Scenario, registry: Registry, method: SweepMethod): Measurement {
-  const { measurement, run, scarce } = measureSeed(scenario, registry, method);
-  const { firstSeed, isOfLimit, isPilot } = method;
+/** Judges over further seeds what the first run has too few requests for. */
+function poolSeeds(
+  { measurement, run, scarce }: MeasuredSeed,
+  { scenario, registry }: Runnable,
+  method: SweepMethod,
+): { readonly measurement: Measurement; readonly runs: readonly SampledRun[] } {
+  const { firstSeed, isOfLimit, length } = method;
+  const runs = [run];
   const open = scarce.filter(({ text, met }) => met || (isOfLimit && !allowsNone(text))).map(({ text }) => text);
-  if (firstSeed === undefined || isPilot || open.length === 0) return measurement;
+  if (firstSeed === undefined || length === 'pilot' || open.length === 0) return { measurement, runs };
   const missed = measurement.missed!.filter((text) => !open.includes(text));
   const hasFailed = missed.length > 0 || (method.isOfCapacity && measurement.steady === false);
-  if (isOfLimit && hasFailed) return measurement;
-  if (scenario.seed !== firstSeed) return { ...measurement, missed };
+  if (isOfLimit && hasFailed) return { measurement, runs };
+  if (scenario.seed !== firstSeed) return { measurement: { ...measurement, missed }, runs };
   // Further seeds only add requests: they take the length that this run has chosen, without its checks of capacity.
   const further = { ...method, isOfCapacity: false, metrics: [], until: measurement.capacity?.until ?? method.until };
   function* runSeed(seed: number) {
     yield;
-    return measureSeed({ ...scenario, seed }, registry, further).run;
+    runs.push(measureSeed({ ...scenario, seed }, registry, further).run);
+    return runs.at(-1)!;
   }
   const pooled = finish(judgeOverSeeds(open, { ...run, seed: firstSeed }, runSeed));
   const gaps = [...(measurement.gaps ?? []), ...pooled.flatMap(({ incomplete }) => incomplete ?? [])];
   const missedTogether = pooled.filter(({ met, incomplete }) => !met && incomplete === undefined);
-  return {
-    ...measurement,
-    missed: [...missed, ...missedTogether.map(({ text }) => text)],
-    pooled,
-    ...(gaps.length > 0 && { gaps }),
-  };
+  const together = { missed: [...missed, ...missedTogether.map(({ text }) => text)], pooled };
+  return { measurement: { ...measurement, ...together, ...(gaps.length > 0 && { gaps }) }, runs };
+}
+
+/** Measures one run. With `firstSeed`, its verdicts may rest on further seeds; its figures never do. */
+export function measure(scenario: Scenario, registry: Registry, method: SweepMethod): Measurement {
+  const { measurement, runs } = poolSeeds(measureSeed(scenario, registry, method), { scenario, registry }, method);
+  return method.isOfLimit ? { ...measurement, sample: sumBudgets(scenario.expect ?? [], runs) } : measurement;
 }

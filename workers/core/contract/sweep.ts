@@ -37,8 +37,8 @@ export type SweepMethod = {
   readonly isOfCapacity?: boolean;
   /** The load stays at its peak, and the system starts like this. */
   readonly start?: Start;
-  /** Such a run is short, for an estimate. */
-  readonly isPilot?: boolean;
+  /** A pilot gives an estimate of the load. A short run judges the expectations at a load that is known to leave room. */
+  readonly length?: 'pilot' | 'short';
   /** The run is compared with another, so each group's work is recorded. */
   readonly isCompared?: boolean;
   /** The run of this seed brings in further seeds for an expectation that has too few requests. */
@@ -61,6 +61,9 @@ export type SweepPlan = SweepMethod & { readonly axes: readonly SweepAxis[] };
 
 /** A setting that a sweep can vary, with suggested values. */
 export type Variable = { readonly parameter: Parameter; readonly suggested: string };
+
+/** The bad requests of a run, and how many an expectation allows. For a mean delay, both are in units of its bound. */
+export type ErrorBudget = { readonly used: number; readonly allowed: number };
 
 export type Measurement = {
   /**
@@ -93,10 +96,18 @@ export type Measurement = {
     readonly busiest?: string;
     /** What saturates first. */
     readonly limit?: string;
+    /** That part, or those at the ends of that link. */
+    readonly limitParts?: readonly string[];
     /** A queue was growing. */
     readonly isBehind?: boolean;
     /** Caches were filled, or autoscalers set to their maximum. */
     readonly isWarmed?: boolean;
+  };
+  /** In a search for a limit: the error budget of each expectation that has one, over so many seeds and events. */
+  readonly sample?: {
+    readonly budgets: { readonly [expectation: string]: ErrorBudget };
+    readonly seeds: number;
+    readonly events: number;
   };
   /** In a comparison: what became of each group's work. */
   readonly work?: RunRecord;
@@ -127,6 +138,8 @@ export type Limit = {
   readonly throughputPerS: number | null;
   /** That throughput to two digits, if the setting is the load and a limit was found. */
   readonly requestsPerS?: number;
+  /** The 90% confidence interval of a limit that was fitted over all runs. A single run at `value` may then miss. */
+  readonly interval?: { readonly low: number; readonly high: number };
   /** Whether that load also holds from empty caches and the first instances. Absent without a cache or an autoscaler. */
   readonly startsCold?: boolean;
   readonly isWarmed?: boolean;

@@ -42,7 +42,7 @@ const parts: readonly {
 }[] = [
   { name: 'start', title: 'Starting the command line', run: benchStart },
   { name: 'sweep', title: 'A sweep of 150 runs of 2,000 requests', run: benchSweep },
-  { name: 'limit', title: 'The search for the limit of five services', run: benchLimit },
+  { name: 'limit', title: 'The capacity of a system, beside an earlier release', run: benchLimit },
   { name: 'answers', title: 'Answers about a system, beside an earlier release', run: benchAnswers },
   { name: 'sandbox', title: 'An own algorithm in the sandbox, and as a module', run: benchSandbox },
   { name: 'maelstrom', title: 'Challenges of Gossip Glomers in the sandbox', run: benchMaelstrom },

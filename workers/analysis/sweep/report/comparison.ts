@@ -30,7 +30,8 @@ const NEGLIGIBLE = 0.01;
 const T_95 = [12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262];
 
 /** Beyond the table, Fisher's expansion is right to 0.2%. */
-const studentT = (freedom: number): number => T_95[freedom - 1] ?? 1.96 + 2.372 / freedom + 2.823 / (freedom * freedom);
+export const studentT = (freedom: number): number =>
+  T_95[freedom - 1] ?? 1.96 + 2.372 / freedom + 2.823 / (freedom * freedom);
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 

@@ -30,10 +30,12 @@ export function introduceNeeds({ requestsPerS }: Prediction, language: Language)
 
 /** Why no value holds, or what goes wrong beyond the last one if nothing saturates; and how the runs' start matters. */
 export function explainLimit(limit: Limit, language: Language): string[] {
-  const { value, beyond, startsCold, isWarmed } = limit;
+  const { value, beyond, startsCold, isWarmed, interval } = limit;
   const text = wordsIn(language);
   if (limit.restsOnDefaults) return [text('limit.defaults')];
+  const error = interval && value && Math.max(value - interval.low, interval.high - value) / value;
   return [
+    ...(error ? [text('limit.interval', { percent: Math.ceil(100 * error) })] : []),
     ...(beyond?.cause ? [text('limit.cause', { cause: beyond.cause[language] })] : []),
     ...(value === null && isWarmed ? [text('limit.warm')] : []),
     ...(limit.isIncomplete ? [text('limit.incomplete')] : []),

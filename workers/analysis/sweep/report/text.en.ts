@@ -4,6 +4,7 @@ export const texts = {
   'limit.defaults':
     'No limit is given, since it would rest on defaults. Set “work” of each part to the time that you measure.',
   'limit.incomplete': 'This is not certain: the runs have too few requests to check the expectations.',
+  'limit.interval': 'The figure is fitted over all runs, and good to ±{percent}%.',
   'limit.warm': 'Each load was tried with autoscalers at their maximum, and caches full.',
   'limit.cold': 'It could not start cold at that load: raise the load gradually.',
   'limit.none': 'The recording shows no limit, so it does not say how much load the system takes.',

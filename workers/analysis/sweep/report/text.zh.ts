@@ -4,6 +4,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'limit.cause': '{cause}。',
   'limit.defaults': '仅凭默认值无法给出极限。请把各组件的“work”设为实测的处理时间。',
   'limit.incomplete': '这个结果并不可靠：请求太少，不足以检验预期。',
+  'limit.interval': '该数值由全部运行拟合得出，误差在 ±{percent}% 以内。',
   'limit.warm': '测试每个负载时，自动扩容都已到上限，缓存也已预热。',
   'limit.cold': '冷启动时扛不住这个负载，需要逐步放量。',
   'limit.none': '记录中看不出任何上限，因此无法判断系统能承受多大负载。',

@@ -2,7 +2,9 @@
 import type { Capacity } from '../../../core/contract/weak-spots.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import { withoutSuggestion, type Parameter, type Scenario } from '../../../core/model/scenario.ts';
-import { LimitSearch, roundRate, usualExpectations, type MeasureSeeds } from '../../sweep/report/limit.ts';
+import { roundRate } from '../../sweep/report/limit/read.ts';
+import { LimitSearch, type MeasureSeeds } from '../../sweep/report/limit/search.ts';
+import { usualExpectations } from '../../sweep/report/limit/verdict.ts';
 import { pointsOf } from '../../sweep/report/points.ts';
 import { explainLimit, describeKnownLimit } from '../../sweep/report/prediction-text.ts';
 import { wordsIn, type Language } from './sentences.ts';
@@ -11,7 +13,7 @@ export const CAPACITY_METHOD = { until: null, warmUp: { share: 0.1 }, metrics: [
 
 /** The search stays near the limit, so a curve also needs runs at these fractions of it. */
 const SHARES_BELOW = [0.5, 0.8];
-const SHORT_RUN = { isOfCapacity: true, start: 'warm', isPilot: true } as const;
+const SHORT_RUN = { isOfCapacity: true, start: 'warm', length: 'pilot' } as const;
 
 /** The scenario whose capacity is searched: without its events after 0 s, and with expectations. */
 export function withoutFailures(scenario: Scenario): Scenario {

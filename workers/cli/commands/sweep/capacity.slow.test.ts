@@ -5,6 +5,7 @@ import { say, temporaryFile } from '../../testing/terminal.ts';
 import { Kernel } from '../../../core/kernel/kernel.ts';
 import { isSample } from '../../../dev/testing/scenarios.ts';
 import shop from '../../../dev/bench/peers/shop.yaml?raw';
+import tickets from '../../../dev/bench/peers/tickets.yaml?raw';
 import { runYaml } from '../../../io/testing/system-yaml.ts';
 
 async function findLimit(system: string, ...args: string[]) {
@@ -249,6 +250,14 @@ test.each([
   expect(limit.beyond.bottleneck).toBe(part);
   expect(listKernels().length).toBeOneOf([2, 3]);
   expect(listKernels().reduce((sum, { world }) => sum + world.event, 0)).toBeLessThanOrEqual(250_000);
+});
+
+test('the limit of eleven parts with their own expectations takes at most a million events', async () => {
+  const listKernels = watchKernels();
+  const { limit } = await findLimit(tickets);
+  // In six plain runs of 200 s, 0.03% of the requests fail at 3.55 and 0.07% at 3.7. At 3.75 stripe is 90% full.
+  expect(limit.value / 3.72).toSatisfy((share: number) => share >= 0.95 && share <= 1.02);
+  expect(listKernels().reduce((sum, { world }) => sum + world.event, 0)).toBeLessThanOrEqual(1_000_000);
 });
 
 test('compare stops after six runs when they decide it, unless the seeds are given', async () => {

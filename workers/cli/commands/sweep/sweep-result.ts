@@ -1,5 +1,5 @@
 /** The result of a sweep or of one shard: merging shards, and printing a table and a chart. */
-import { KEEPS_UP } from '../../../analysis/sweep/report/limit.ts';
+import { KEEPS_UP } from '../../../analysis/sweep/report/limit/verdict.ts';
 import { explainLimit } from '../../../analysis/sweep/report/prediction-text.ts';
 import * as v from 'valibot';
 import { RUNS_MAX, VALUES_MAX } from '../../../analysis/sweep/plan.ts';
@@ -156,7 +156,7 @@ function limitLines(limit: Limit, expect: readonly string[]): readonly string[] 
     ? 'it falls behind, or has less than 10% to spare'
     : beyond?.missed.join(', ');
   return [
-    `Expected in every seed: ${expect.join(', ')}.`,
+    `Expected ${limit.interval ? 'over all runs' : 'in every seed'}: ${expect.join(', ')}.`,
     label === null
       ? `No value of ${setting} that was tried meets that.`
       : `Limit: ${setting}=${label}, ${which} that meets that${rateText(throughputPerS)}.`,

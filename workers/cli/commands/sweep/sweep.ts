@@ -1,11 +1,7 @@
 import { splitIntoClusters } from '../../../core/kernel/clusters.ts';
-import {
-  labelValue,
-  LimitSearch,
-  missedIn,
-  usualExpectations,
-  type MeasureSeeds,
-} from '../../../analysis/sweep/report/limit.ts';
+import { LimitSearch, type MeasureSeeds } from '../../../analysis/sweep/report/limit/search.ts';
+import { labelValue } from '../../../analysis/sweep/report/limit/setting.ts';
+import { missedIn, usualExpectations } from '../../../analysis/sweep/report/limit/verdict.ts';
 import { findLimited, readAxes, readUntil, readWarmUp, seedsAlone } from '../../../analysis/sweep/plan.ts';
 import {
   hasFewSamples,

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Parameter, Scenario } from '../../../core/model/scenario.ts';
-import { KEEPS_UP, LimitSearch } from './limit.ts';
+import type { Parameter, Scenario } from '../../../../core/model/scenario.ts';
+import { LimitSearch } from './search.ts';
+import { KEEPS_UP } from './verdict.ts';
 
 const scale: Parameter = { name: 'scale', type: 'number', default: 1, sets: [] };
 
@@ -57,7 +58,7 @@ async function searchCount(runWith: (count: number) => { p99: number; behindAt?:
       load: 0.5,
       until: 1,
       unit: 'requests',
-      ...(behindAt && { isBehind: true, limit: behindAt }),
+      ...(behindAt && { isBehind: true, limit: behindAt, limitParts: [behindAt] }),
     } as const;
     const missed = p99 < 100 ? [] : ['delayP99Ms < 100'];
     const metrics = { throughputPerS: 10, delayP99Ms: p99 };
@@ -70,7 +71,7 @@ async function searchCount(runWith: (count: number) => { p99: number; behindAt?:
 test('a count that stops helping ends the search', async () => {
   const slowCallee = await searchCount((count) => ({ p99: count < 2 ? 900 : 200 }));
   expect(slowCallee).toMatchObject({ tried: [1, 2, 4, 8], limit: { value: null, helpsUpTo: 2 } });
-  const fullDatabase = await searchCount(() => ({ p99: 5000, behindAt: 'db' }));
+  const fullDatabase = await searchCount(() => ({ p99: 5000, behindAt: 'api-db' }));
   expect(fullDatabase.tried).toEqual([1, 2, 4]);
 });
 
