@@ -43,7 +43,7 @@ export function succeeds([program, ...args]: Command): boolean {
 
 /** The first Python that has a module. `NETSPLIT_PYTHON` names that of a virtual environment. */
 export function findPython(module: string): string | undefined {
-  const programs = [process.env['NETSPLIT_PYTHON'] ?? 'python3', '/usr/bin/python3'];
+  const programs = ['python3', '/usr/bin/python3'].concat(process.env['NETSPLIT_PYTHON'] ?? []);
   return programs.find((program) => succeeds([program, '-c', `import ${module}`]));
 }
 
