@@ -205,7 +205,7 @@ test('a long comparison shows its progress, and gives the answer so far on deman
   const text = `parts:
   users: { is: clients, rate: 100/s, calls: api }
   api: { is: service, count: 2, workers: 4, work: 10ms }
-until: 1d`;
+until: 1h`;
   await offerFile(page, { name: 'long.yaml', mimeType: 'text/yaml', buffer: Buffer.from(text) });
   await page.locator('[data-part=api]').click({ position: { x: 12, y: 12 }, ...WORK });
   await button(page, /^Crash/)

@@ -43,7 +43,7 @@ function listSteps(page: Page, design: Design, load: number): Record<string, () 
     async Follow() {
       await page.locator('[data-figure]', { hasText: /^Delay p99/ }).click();
       await button(page, 'Follow the slowest').click();
-      await answerCard(page).getByText('Done after').first().waitFor();
+      await answered(/slowest/);
       await button(page, 'Stop following').click();
     },
     async 'a slider’s picture'() {
