@@ -78,7 +78,7 @@ function WeakSpots({ session }: Props): ReactNode {
     session.player.pause();
     if (running?.name !== 'spots') void loadSearches().then(async ({ findWeakSpots }) => findWeakSpots(session));
   }, [session, scenario]);
-  const [done, total] = [weakSpots?.spots.length ?? 0, weakSpots?.total];
+  const [done, total] = [weakSpots?.spots.filter((spot) => !spot.isPreliminary).length ?? 0, weakSpots?.total];
   const isRunning = task?.name === 'spots';
   const goOn = (): void => void loadSearches().then(async ({ findWeakSpots }) => findWeakSpots(session));
   return (

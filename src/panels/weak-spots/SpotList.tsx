@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import {
   describeLongJob,
   describeRemaining,
+  listFinal,
   LONG_JOB_EVENTS,
 } from '../../../workers/analysis/weak-spots/report/progress.ts';
 import { failsCheck, isBroken } from '../../../workers/analysis/weak-spots/report/ranking.ts';
@@ -44,7 +45,7 @@ export function SpotList({ session, weakSpots }: Props): ReactNode {
   );
   // Holds the rows in place under the pointer while results arrive.
   const [held, hold] = useState<readonly string[]>([]);
-  const isComplete = spots.length === total;
+  const isComplete = listFinal(spots).length === total;
   const rows = listRows(spots);
   const order = [...new Set([...(isComplete ? [] : held), ...rows.map(({ id }) => id)])];
   rows.sort((a, b) => order.indexOf(a.id) - order.indexOf(b.id));

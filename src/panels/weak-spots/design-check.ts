@@ -19,8 +19,8 @@ export type DesignCheck = {
   readonly start?: { readonly branch: BranchId; readonly scenario: Scenario };
   /** The branch of the weak spot that was opened last; `pending` while it is made. */
   readonly opened?: BranchId | 'pending';
-  /** The branches that were made for expanded rows, by the id of their spot. */
-  readonly previews?: { readonly [spot: string]: BranchId };
+  /** The branches that were made for expanded rows, by the `events` of their spot. */
+  readonly previews?: { readonly [events: string]: BranchId };
   /** The id of the spot whose row is expanded. */
   readonly expanded?: string | undefined;
   /** The fixes that were tried, by the id of their spot. */

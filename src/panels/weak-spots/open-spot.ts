@@ -1,6 +1,7 @@
 import { isFollowUp } from '../../../workers/core/model/intervention.ts';
 import { isSystem } from '../../../workers/core/model/members.ts';
 import { MILLISECOND } from '../../../workers/core/model/time.ts';
+import { shortTrialOf } from '../../../workers/analysis/weak-spots/report/progress.ts';
 import { queryHarmed } from '../../../workers/analysis/weak-spots/report/rows.ts';
 import type { Spot } from '../../../workers/service/contract.ts';
 import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';
@@ -11,9 +12,11 @@ import { addRollingUpdate } from './design-edits.ts';
 import { startFollowing } from '../../run/actions/requests.ts';
 
 /** Makes the run of a weak spot a branch of the run on the page. */
-async function branchSpot(session: Session, { id, fault, kind, target }: Spot): Promise<void> {
+async function branchSpot(session: Session, { id, fault, kind, target, forMs }: Spot): Promise<void> {
   const { start, plan } = designCheckOf(session).getState();
-  const { interventions, updated } = plan!.trials.find(({ failure }) => failure.id === id)!;
+  const trial = plan!.trials.find(({ failure }) => failure.id === id)!;
+  const { interventions, updated } =
+    (forMs === plan!.terms.baseline.forMs && shortTrialOf(trial, plan!.terms)) || trial;
   const own = start!.scenario.interventions;
   const from = plan!.terms.baseline.fromMs * MILLISECOND;
   const added = interventions.slice(own.filter(({ at }) => at.time === 0).length);
@@ -64,13 +67,13 @@ export function previewSpot(session: Session, spot: Spot, title: string): () => 
   void inTurn(session, async () => {
     const { start, plan, previews } = check.getState();
     if (!isOpen || !start || !plan) return;
-    const [known, { time }] = [previews?.[spot.id], player.playhead];
+    const [known, { time }] = [previews?.[spot.events], player.playhead];
     const { branches, previewBranches = [] } = store.getState();
     if (known === undefined) await branchSpot(session, spot);
     const made = store.getState().branches.slice(branches.length);
     store.setState({ previewBranches: [...previewBranches, ...made.map(({ branch }) => branch)] });
     const opened = known ?? store.getState().branch;
-    check.setState({ opened, previews: { ...previews, [spot.id]: opened } });
+    check.setState({ opened, previews: { ...previews, [spot.events]: opened } });
     session.switchBranch(opened);
     const { fromMs, forMs } = { ...plan.terms.baseline, ...spot };
     const [from, until] = [fromMs * MILLISECOND, (fromMs + forMs) * MILLISECOND];

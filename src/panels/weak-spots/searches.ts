@@ -5,11 +5,17 @@ import {
   withoutFailures,
 } from '../../../workers/analysis/weak-spots/report/capacity.ts';
 import { restsOnDefaults } from '../../../workers/analysis/sweep/report/defaults.ts';
-import { compareTrials, estimateRemainingMs } from '../../../workers/analysis/weak-spots/report/progress.ts';
+import {
+  listFinal,
+  orderTrials,
+  RemainingTime,
+  withSpot,
+} from '../../../workers/analysis/weak-spots/report/progress.ts';
 import { rankSpots } from '../../../workers/analysis/weak-spots/report/ranking.ts';
 import { isFixable, listRows } from '../../../workers/analysis/weak-spots/report/rows.ts';
 import type { Language } from '../../../workers/analysis/weak-spots/report/sentences.ts';
 import { withPartPositions } from '../../../workers/core/model/part-positions.ts';
+import type { FailureTrial } from '../../../workers/core/contract/weak-spots.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import type { Fixes, Spot, WeakSpotPlan, Problem } from '../../../workers/service/contract.ts';
@@ -58,7 +64,8 @@ function reuseSpots({ earlier }: DesignCheck, scenario: Scenario, { trials }: We
   });
 }
 
-const isComplete = ({ weakSpots }: DesignCheck): boolean => !!weakSpots && weakSpots.spots.length === weakSpots.total;
+const isComplete = ({ weakSpots }: DesignCheck): boolean =>
+  !!weakSpots && listFinal(weakSpots.spots).length === weakSpots.total;
 
 /** Searches for weak spots, resuming an earlier search that was stopped. */
 export async function findWeakSpots(session: Session): Promise<boolean> {
@@ -69,20 +76,23 @@ export async function findWeakSpots(session: Session): Promise<boolean> {
   return runTask(session, 'spots', async ({ pool, take }) => {
     const plan =
       check.getState().plan ?? take(await pool.run(async (simulator) => simulator.planWeakSpots({ scenario })));
-    const spots = [...(before?.spots ?? reuseSpots(check.getState(), scenario, plan))];
-    const waiting = plan.trials.filter(({ failure }) => spots.every(({ id }) => id !== failure.id));
-    const durationsMs: number[] = [];
+    let spots = before?.spots ?? reuseSpots(check.getState(), scenario, plan);
+    const isDone = ({ failure, isPreliminary }: FailureTrial): boolean =>
+      (isPreliminary ? spots : listFinal(spots)).some(({ id }) => id === failure.id);
+    const waiting = orderTrials(plan.trials, plan.terms, true).filter((trial) => !isDone(trial));
+    const remaining = new RemainingTime(waiting, pool.size);
     const show = (): void =>
       check.setState({
         plan,
-        remainingMs: estimateRemainingMs(durationsMs, waiting.length, pool.size),
+        remainingMs: remaining.ms,
         weakSpots: { baseline: plan.terms.baseline, total: plan.trials.length, spots: rankSpots(spots) },
       });
     show();
-    await pool.map(waiting.sort(compareTrials), async (simulator, trial) => {
+    await pool.map(waiting, async (simulator, trial) => {
       const start = performance.now();
-      spots.push(take(await simulator.tryFailure({ scenario }, plan.terms, trial)));
-      durationsMs.push(performance.now() - start);
+      const spot = take(await simulator.tryFailure({ scenario }, plan.terms, trial));
+      spots = withSpot(spots, spot);
+      remaining.add(trial, performance.now() - start);
       show();
     });
   });

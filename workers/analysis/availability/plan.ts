@@ -22,7 +22,9 @@ import { listBackups } from '../../protocols/systems/parts/backups.ts';
 import { numberOf, type Part } from '../../protocols/systems/parts/part.ts';
 import { countBacklogMax, listTimers } from '../../protocols/systems/parts/reactions.ts';
 import type { Runnable } from '../runs/run.ts';
-import { groupNodes, isBroker, isExempt, type Listed } from '../weak-spots/failures.ts';
+import { groupNodes, isBroker } from '../weak-spots/equivalents.ts';
+import { isExempt, type Listed } from '../weak-spots/failures.ts';
+import { listFailedParts } from '../weak-spots/lengths.ts';
 import { planTrials } from '../weak-spots/plan.ts';
 import type { UnownedFailure } from '../weak-spots/system/owners.ts';
 
@@ -116,8 +118,13 @@ function listDrafts(subject: Runnable, kernel: Kernel): Draft[] {
   );
 }
 
-function completed(draft: Draft, { failure, duration }: FailureTrial, parts: readonly Part[]): FailureClass {
-  const failed = parts.filter(({ name }) => failure.kind === 'region' || failure.parts.includes(name));
+function completed(
+  subject: Runnable,
+  draft: Draft,
+  { failure, duration }: FailureTrial,
+  parts: readonly Part[],
+): FailureClass {
+  const failed = listFailedParts(subject, parts, failure);
   const backups = failed.flatMap((part) => listBackups(parts, part));
   const caches = backups.filter(({ is }) => is === 'cache');
   const toSeconds = (times: readonly Nanoseconds[]) => [...new Set(times.map((time) => Math.ceil(time / SECOND)))];
@@ -145,5 +152,9 @@ export function planAvailability(subject: Runnable): AvailabilityPlan {
     (drafts ??= listDrafts(subject, kernel)).map(({ failure }) => ({ failure, fail: [], repair: [] }));
   const { terms, trials, atStart } = planTrials(subject, { faults: [] }, list);
   if (terms.baseline.unit === 'time') throw fileError('availability.no-requests');
-  return { terms, atStart, classes: trials.map((trial, at) => completed(drafts![at]!, trial, expansion.parts)) };
+  return {
+    terms,
+    atStart,
+    classes: trials.map((trial, at) => completed(subject, drafts![at]!, trial, expansion.parts)),
+  };
 }

@@ -1,25 +1,21 @@
 /** Lists the single failures of a settled run. One node or link represents each group of equivalent ones. */
 import { leadersOf } from '../../core/kernel/world-view.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import { trafficOf } from '../../core/kernel/network.ts';
 import type { LinkRecord, NodeRecord, ProcessRecord } from '../../core/kernel/world.ts';
 import type { SingleFault } from '../../core/model/fault.ts';
 import { objectIn } from '../../core/util/json.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import { otherEnd, type NodeSpec } from '../../core/model/topology.ts';
-import { isSameSequence } from '../../core/util/counts.ts';
+import type { NodeSpec } from '../../core/model/topology.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { findPartNode } from '../../io/scenarios/short/part-nodes.ts';
 import { viewsOf } from '../runs/facts.ts';
+import { groupLinks, groupNodes, isBroker, joinZones, packetsOf, type Equivalents } from './equivalents.ts';
 import { answerWithErrors, listPartFailures, type Actions } from './system/faults.ts';
 import { findPart, type UnownedFailure } from './system/owners.ts';
-import { getOrInsert } from '../../core/util/map.ts';
 
 export type Listed = Actions & { readonly failure: UnownedFailure };
 
 export const SLOW_FACTOR = 10;
-
-const ROUTERS = ['router', 'network', 'segment'];
 
 const nameOf = ({ name, label }: NodeSpec): string => name ?? label;
 
@@ -46,9 +42,7 @@ function slowDown({ world }: Kernel, { processes, spec: { id: node } }: NodeReco
   return { fail: [{ ...action, set: slow }], repair: [{ ...action, set: usual }] };
 }
 
-const packetsOf = (link: LinkRecord): number => trafficOf(link).reduce((sum, { packets }) => sum + packets, 0);
-
-/** The packets so far on the links of a failure's target and of its equals. */
+/** The packets so far on the links of a failure's target and of its equivalents. */
 export function countPacketsAt({ world, setup }: Kernel, { kind, target, alike }: UnownedFailure): number {
   const nameAt = ({ id, region }: NodeSpec) =>
     kind === 'part' ? findPart(setup.scenario, id) : kind === 'region' ? region : id;
@@ -56,51 +50,6 @@ export function countPacketsAt({ world, setup }: Kernel, { kind, target, alike }
     kind === 'link' ? [spec.id] : ends.map((end) => nameAt(world.nodes[end]!.spec));
   const links = world.links.filter((link) => namesOf(link).some((name) => name === target || alike.includes(name!)));
   return links.reduce((sum, link) => sum + packetsOf(link), 0);
-}
-
-/** Randomness and unevenly spread keys make the packet counts of equivalent instances differ by this much. */
-function isSimilar(a: number, b: number): boolean {
-  const most = Math.max(a, b);
-  return Math.abs(a - b) <= 0.2 * most + 2 * Math.sqrt(most);
-}
-
-type Equals<Item> = { readonly id: string; readonly items: Item[] };
-
-/** Groups the items of each kind that are equal to the first of their group. */
-function groupEquals<Item>(
-  items: readonly Item[],
-  kindOf: (item: Item) => string,
-  isEqual: (a: Item, b: Item) => boolean,
-) {
-  const kinds = new Map<string, Equals<Item>[]>();
-  for (const item of items) {
-    const kind = kindOf(item);
-    const groups = getOrInsert(kinds, kind, () => []);
-    const equals = groups.find(({ items: [first] }) => isEqual(first!, item));
-    if (equals) equals.items.push(item);
-    else groups.push({ id: `${kind}#${groups.length}`, items: [item] });
-  }
-  return [...kinds.values()].flat();
-}
-
-/** A node's processes, role and location. A router's links have their own costs, so it is equivalent to no other. */
-function kindOfNode({ world, setup }: Kernel, node: NodeRecord): string {
-  const { id, region } = node.spec;
-  const views = viewsOf(world, node);
-  if (ROUTERS.includes(views.at(-1)?.glyph ?? 'router')) return id;
-  const runs = setup.scenario.processes.flatMap(({ nodes }, at) => (nodes !== 'all' && nodes.includes(id) ? at : []));
-  return JSON.stringify([runs, views.map(({ glyph, role }) => [glyph, role]), region]);
-}
-
-/** Equivalent nodes have the same neighbours and similar traffic, which separates out a busy or an idle node. */
-export function groupNodes(kernel: Kernel, nodes: readonly NodeRecord[]): Equals<NodeRecord>[] {
-  const neighboursOf = (node: NodeRecord, other: NodeRecord): string[] =>
-    node.links
-      .map((link) => otherEnd(kernel.world.links[link]!.spec, node.spec.id))
-      .filter((id) => id !== other.spec.id);
-  const isEqual = (a: NodeRecord, b: NodeRecord): boolean =>
-    isSimilar(a.sent, b.sent) && isSameSequence(neighboursOf(a, b).sort(), neighboursOf(b, a).sort());
-  return groupEquals(nodes, (node) => kindOfNode(kernel, node), isEqual);
 }
 
 function actionsOnNode(kernel: Kernel, record: NodeRecord, fault: SingleFault, duration: Nanoseconds): Actions | null {
@@ -111,12 +60,9 @@ function actionsOnNode(kernel: Kernel, record: NodeRecord, fault: SingleFault, d
   return fault === 'slow' ? slowDown(kernel, record) : null;
 }
 
-export const isBroker = ({ world }: Kernel, node: NodeRecord): boolean =>
-  viewsOf(world, node).at(-1)?.glyph === 'broker';
-
 function listNodeFailures(
   kernel: Kernel,
-  { id, items: [node, ...others] }: Equals<NodeRecord>,
+  { id, items: [node, ...others] }: Equivalents<NodeRecord>,
   faults: readonly SingleFault[],
   duration: Nanoseconds,
 ): Listed[] {
@@ -133,25 +79,15 @@ function listNodeFailures(
 
 const isIntact = (link: LinkRecord): boolean => !link.removed && link.cut.every((cut) => cut === null);
 
-function listCuts({ world }: Kernel, nodeGroups: readonly Equals<NodeRecord>[]): Listed[] {
-  const groupOf = new Map(nodeGroups.flatMap(({ id, items }) => items.map((node) => [node, id])));
-  const endsOf = ({ ends }: LinkRecord) => ends.map((end) => world.nodes[end]!);
-  const links = world.links.filter((link) => isIntact(link) && endsOf(link).every((node) => groupOf.has(node)));
-  const kindOf = (link: LinkRecord): string => {
-    const ends = endsOf(link).map((node) => groupOf.get(node)!);
-    return JSON.stringify([ends.toSorted(), link.spec.directions[0].cost]);
+function cutOf({ world }: Kernel, { id, items: [first, ...others] }: Equivalents<LinkRecord>): Listed {
+  const link = first!.spec.id;
+  const name = first!.ends.map((end) => nameOf(world.nodes[end]!.spec)).join('–');
+  const alike = others.map(({ spec }) => spec.id);
+  return {
+    failure: { id: `cut ${id}`, fault: 'cut', kind: 'link', target: link, name, alike },
+    fail: [{ kind: 'cut', link, position: 0.5 }],
+    repair: [{ kind: 'restore', link }],
   };
-  const isEqual = (a: LinkRecord, b: LinkRecord): boolean => isSimilar(packetsOf(a), packetsOf(b));
-  return groupEquals(links, kindOf, isEqual).map(({ id, items: [first, ...others] }) => {
-    const link = first!.spec.id;
-    const names = endsOf(first!).map(({ spec }) => nameOf(spec));
-    const alike = others.map(({ spec }) => spec.id);
-    return {
-      failure: { id: `cut ${id}`, fault: 'cut', kind: 'link', target: link, name: names.join('–'), alike },
-      fail: [{ kind: 'cut', link, position: 0.5 }],
-      repair: [{ kind: 'restore', link }],
-    };
-  });
 }
 
 function failureOfRegion(id: string, fault: SingleFault, region: string): UnownedFailure {
@@ -193,14 +129,15 @@ export function listFailures(kernel: Kernel, faults: readonly SingleFault[], dur
   const running = kernel.world.nodes.filter(({ up, removed, isPaused }) => up && !removed && !isPaused);
   // A control plane is the model's stand-in for an orchestrator, and no node of the design.
   const written = running.filter(({ spec }) => !findPartNode(spec.id, kernel.setup.scenario)?.isControlPlane);
-  const groups = groupNodes(kernel, written);
+  const groups = joinZones(kernel, groupNodes(kernel, written));
+  const links = faults.includes('cut') ? kernel.world.links.filter(isIntact) : [];
   const isTried = (node: NodeRecord): boolean => !isExempt(kernel, node);
   return [
     ...groups
       .filter(({ items }) => isTried(items[0]!))
-      .flatMap((equals) => listNodeFailures(kernel, equals, faults, duration)),
+      .flatMap((equivalents) => listNodeFailures(kernel, equivalents, faults, duration)),
     ...(faults.includes('crash') ? listRegionLosses(running.filter(isTried)) : []),
-    ...(faults.includes('cut') ? listCuts(kernel, groups) : []),
+    ...groupLinks(kernel, links, groups).map((equivalents) => cutOf(kernel, equivalents)),
     ...(faults.includes('partition') ? listPartitions(kernel) : []),
     ...listPartFailures(kernel.worldView, faults, duration),
   ];

@@ -1,5 +1,6 @@
 /** Runs through the time of a failure, with or without the failure, and measures the work that is offered in it. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
+import { parseExpectation } from '../../core/model/expectation.ts';
 import type { WorkReport } from '../../core/model/headline.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { PartLoad } from '../../core/model/presentation/system.ts';
@@ -21,11 +22,10 @@ export function startKernel({ scenario, registry }: Runnable, interventions: rea
   // Waits are sampled by windows of a second. The horizon sets their length, and changes no event.
   const horizon = 100 * SECOND;
   // Only an expectation can ask for a protocol's other metrics.
-  const metrics = !scenario.expect?.length && {
-    metrics: ['writesRepeated', 'writesUnpublished', 'messagesHandledAgain'],
-  };
+  const expected = (scenario.expect ?? []).flatMap((text) => parseExpectation(text)?.name ?? []);
+  const metrics = ['writesRepeated', 'writesUnpublished', 'messagesHandledAgain', ...expected];
   const subject = { scenario: { ...scenario, horizon }, registry };
-  return kernelOf(subject, interventions, { isUnwatched: true, skipsSelfTests: true, ...metrics });
+  return kernelOf(subject, interventions, { isUnwatched: true, skipsSelfTests: true, metrics });
 }
 
 /** @throws InputError where the run halts */
@@ -47,39 +47,39 @@ export function readParts(kernel: Kernel, time: Nanoseconds): readonly PartLoad[
   return kernel.folds.system(kernel.world, 'whole', runUntil(kernel, time))?.parts ?? [];
 }
 
-/** Runs up to the repair. @returns the part whose queue grows, unless queue or work stand still in the second half */
-function findGrowingQueue(kernel: Kernel, { from, to }: Period): string | null {
-  const start = readParts(kernel, from - 1);
-  const middle = readParts(kernel, (from + to) / 2 - 1);
+/** Runs up to the repair. @returns the parts at the start, in the middle and at the end of a period */
+export function runToRepair(kernel: Kernel, { from, to }: Period) {
+  return [from, (from + to) / 2, to].map((time) => readParts(kernel, time - 1));
+}
+
+/** The part whose queue grows, unless queue or work stand still in the second half. */
+export function findGrowingQueue([start = [], middle = [], end = []]: readonly (readonly PartLoad[])[]): string | null {
   const stillGrows = (last: PartLoad): boolean => {
     const [first = last, half = last] = [start, middle].map((parts) => parts.find(({ name }) => name === last.name));
     const growth = last.waiting - first.waiting;
     return last.waiting > half.waiting && last.done > half.done && isGrowing(growth, last.done - first.done + growth);
   };
-  return readParts(kernel, to - 1).find(stillGrows)?.name ?? null;
+  return end.find(stillGrows)?.name ?? null;
 }
 
 /**
- * Runs until one deadline after the repair, when each unit of the period is done, failed or overdue.
+ * Begins to record a period. `finish` runs until one deadline after it, when each of its units is done, failed or
+ * overdue.
  * @param kernel paused just before the period
  */
-export function runPeriod(kernel: Kernel, period: Period, deadline: Nanoseconds, beforeRepair?: () => void) {
+export function watchPeriod(kernel: Kernel, period: Period, deadline: Nanoseconds) {
   const { world, folds } = kernel;
   const recorder = new WorkRecorder(kernel, period);
   const before = folds.outcomes(world, period.from - 1);
-  const growingQueue = findGrowingQueue(kernel, period);
-  beforeRepair?.();
-  const offered = folds.outcomes(world).offered - before.offered;
-  const end = period.to + deadline;
-  runUntil(kernel, end);
-  const after = folds.outcomes(world, end);
-  const { delayP99Ms } = measureWork([outcomesSince(before, after)], { from: period.from, to: end });
-  return {
-    recorder,
-    growingQueue,
-    offered: Math.max(0, offered),
-    delayP99Ms,
-    writesRepeated: readMetric(kernel, 'writesRepeated'),
-    writesUnpublished: readMetric(kernel, 'writesUnpublished'),
+  const finish = () => {
+    const end = period.to + deadline;
+    runUntil(kernel, end);
+    const after = folds.outcomes(world, end);
+    return {
+      delayP99Ms: measureWork([outcomesSince(before, after)], { from: period.from, to: end }).delayP99Ms,
+      writesRepeated: readMetric(kernel, 'writesRepeated'),
+      writesUnpublished: readMetric(kernel, 'writesUnpublished'),
+    };
   };
+  return { recorder, offeredBefore: before.offered, finish };
 }

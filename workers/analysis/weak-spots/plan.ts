@@ -11,6 +11,7 @@ import type { PilotRun } from '../../core/model/trials.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import { countJudged } from '../../core/model/work/measure.ts';
 import { outageStates } from '../../core/model/work/state.ts';
+import { getOrInsert } from '../../core/util/map.ts';
 import { fileError } from '../../io/text/file-error.ts';
 import type { Visit } from '../run-to-end.ts';
 import { CapacityRun } from '../sweep/capacity-run.ts';
@@ -21,9 +22,9 @@ import { forkKernel, type Runnable } from '../runs/run.ts';
 import { withActions } from '../runs/with-actions.ts';
 import { listFailures, type Listed } from './failures.ts';
 import { TrialLengths } from './lengths.ts';
-import { DURATION_MAX, listMissed, readParts, runPeriod, runUntil, startKernel } from './period.ts';
+import { DURATION_MAX, listMissed, readParts, runUntil, startKernel, watchPeriod } from './period.ts';
+import { keepSettled } from './settled.ts';
 import { withOwners } from './system/owners.ts';
-import { keepSettled } from './trial.ts';
 
 /** Queues fill for a quarter of the scenario's length, but at most this long. */
 const WARM_UP_MAX = 10 * SECOND;
@@ -103,7 +104,10 @@ function describeOutage(kernel: Kernel, report: WorkReport, from: Nanoseconds): 
 function measureBaseline(kernel: Kernel, period: Period, { headline }: WorkReport) {
   const { from, to: repair } = period;
   const deadline = headline.overdueAfter ?? DEADLINE_MIN;
-  const { recorder, offered, delayP99Ms, writesRepeated, writesUnpublished } = runPeriod(kernel, period, deadline);
+  const { recorder, offeredBefore, finish } = watchPeriod(kernel, period, deadline);
+  runUntil(kernel, repair - 1);
+  const offered = Math.max(0, kernel.folds.outcomes(kernel.world).offered - offeredBefore);
+  const { delayP99Ms, writesRepeated, writesUnpublished } = finish();
   const end = repair + Math.max(deadline, AFTERWARDS);
   const report = runUntil(kernel, end);
   const outage = describeOutage(kernel, report, from);
@@ -132,26 +136,28 @@ function measureBaseline(kernel: Kernel, period: Period, { headline }: WorkRepor
 
 type ListFailures = (settled: Kernel, duration: Nanoseconds) => readonly Listed[];
 
-function listTrials(
-  settled: Kernel,
-  list: ListFailures,
-  chosen: ReturnType<TrialLengths['choose']>,
-  from: Nanoseconds,
-) {
-  const durations = [...new Set(chosen.map(({ duration }) => duration))];
-  const listed = new Map(durations.map((duration) => [duration, list(settled, duration)]));
+function listTrials(settled: Kernel, list: ListFailures, chosen: ReturnType<TrialLengths['choose']>, usual: Period) {
+  const listed = new Map<Nanoseconds, readonly Listed[]>();
+  const scheduleOf = (at: number, duration: Nanoseconds) => {
+    const { fail, between = [], repair, startup } = getOrInsert(listed, duration, () => list(settled, duration))[at]!;
+    const interventions = [[0, fail] as const, ...between, [duration, repair] as const].reduce(
+      (before, [after, actions]) => withActions(before, usual.from + after, actions),
+      settled.setup.interventions,
+    );
+    return { interventions, startup };
+  };
   return chosen.map(({ failure, duration, reaction, hasTraffic }, at): FailureTrial => {
-    const { fail, between = [], repair, startup } = listed.get(duration)![at]!;
+    const { interventions, startup } = scheduleOf(at, duration);
     const reactsAfter = Math.max(reaction, startup ?? 0);
+    // No repair ends a rolling update, so a shorter trial would take as long.
+    const hasShort = duration > usual.to - usual.from && startup === undefined;
     return {
       failure,
       duration,
       isReached: hasTraffic && (startup ?? 0) < duration,
       ...(reactsAfter >= duration && { reactsAfterMs: reactsAfter / MILLISECOND }),
-      interventions: [[0, fail] as const, ...between, [duration, repair] as const].reduce(
-        (before, [after, actions]) => withActions(before, from + after, actions),
-        settled.setup.interventions,
-      ),
+      interventions,
+      ...(hasShort && { shortInterventions: scheduleOf(at, usual.to - usual.from).interventions }),
       ...(startup !== undefined && { updated: failure.target }),
     };
   });
@@ -173,11 +179,11 @@ export function planTrials(subject: Runnable, method: WeakSpotMethod, list: List
   if ((earlier.nextTime ?? Infinity) < from) keepSettled(subject, from, earlier);
   const { duration = chooseDuration(subject, report) } = method;
   const failures = list(kernel, duration).map(({ failure }) => withOwners(subject.scenario, failure));
-  const settled = forkKernel(kernel);
+  const [settled, period] = [forkKernel(kernel), { from, to: from + duration }];
   const lengths = new TrialLengths(subject, kernel, from, failures);
   const { deadline, work, writesRepeated, writesUnpublished, conditions, ...found } = measureBaseline(
     kernel,
-    { from, to: from + duration },
+    period,
     report,
   );
   const eventsUsually = kernel.world.event - settled.world.event;
@@ -190,7 +196,7 @@ export function planTrials(subject: Runnable, method: WeakSpotMethod, list: List
     isWarmed: atStart.length > endless.length,
     eventsLeftOut: interventions.length - kept.length,
   };
-  const trials = listTrials(settled, list, found.outage ? [] : lengths.choose(method, duration, deadline), from);
+  const trials = listTrials(settled, list, found.outage ? [] : lengths.choose(method, duration, deadline), period);
   const meanExtraDuration = trials.reduce((sum, trial) => sum + (trial.duration - duration) / trials.length, 0);
   const eventsPerTrial = Math.round(eventsUsually * (1 + meanExtraDuration / timeUsually));
   return {

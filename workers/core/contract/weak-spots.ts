@@ -77,6 +77,10 @@ export type FailureTrial = {
   readonly isBrief?: boolean;
   readonly interventions: readonly AddressedIntervention[];
   readonly duration: Nanoseconds;
+  /** For a longer trial: the interventions of the same failure at the usual length. */
+  readonly shortInterventions?: readonly AddressedIntervention[];
+  /** It only gives a first result, which a longer trial replaces. */
+  readonly isPreliminary?: true;
   /** Whether enough traffic reaches the target for a failure to show. */
   readonly isReached: boolean;
   /** The time that the design takes to react, if the failure is over before. */
@@ -155,6 +159,10 @@ export type Spot = Failure & {
   })[];
   /** Where a harmful failure hits several parts: the units that each part's share of it harms, the worst first. */
   readonly alone?: readonly { readonly target: string; readonly harmed: number }[];
+  /** How long each share lasts: the usual length, if the harm of the whole shows by then. */
+  readonly aloneForMs?: number;
+  /** Only during a search: a longer trial will replace this result. */
+  readonly isPreliminary?: true;
   /** Only after a search for fixes. */
   readonly fixes?: Fixes['fixes'];
   readonly rejected?: Fixes['rejected'];

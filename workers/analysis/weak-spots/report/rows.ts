@@ -43,7 +43,7 @@ export function listRows(ranked: readonly Spot[]): Row[] {
 export function isFixable(spot: Spot): boolean {
   const { writesRepeated = 0, writesUnpublished = 0, recoversAfterMs, loss, accepted, parts, cause } = spot;
   const isBad = shareOf(spot) + writesRepeated + writesUnpublished > 0 || recoversAfterMs === null || loss !== null;
-  return !accepted && isBad && parts.length + (cause?.path.length ?? 0) > 0;
+  return !accepted && !spot.isPreliminary && isBad && parts.length + (cause?.path.length ?? 0) > 0;
 }
 
 /** The query for a unit that shows a spot's harm: one that has failed where most have, or else a typical harmed one. */

@@ -112,7 +112,8 @@ export class Sentences {
     ].filter((effect) => effect !== false);
   }
 
-  #withoutHarm({ tested, findings, reactsAfterMs, saturated }: Spot): string {
+  #withoutHarm({ tested, findings, reactsAfterMs, saturated, isPreliminary }: Spot): string {
+    if (isPreliminary) return this.#text('spots.effect.preliminary', { time: formatTime(this.baseline.forMs) });
     if (saturated) return this.#text('spots.effect.saturated', { node: saturated });
     if (reactsAfterMs) return this.#text('spots.effect.short', { time: formatTime(reactsAfterMs) });
     const few = findings.find(({ kind }) => kind === 'not-tested');

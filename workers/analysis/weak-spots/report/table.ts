@@ -80,6 +80,7 @@ function listHarms(spot: Spot, baseline: Baseline, language: Language): Harm[] {
 function describeLength(spot: Spot, baseline: Baseline, language: Language): string {
   const text = wordsIn(language);
   const { recoversAfterMs, outageMs, mendsItself, forMs = baseline.forMs } = spot;
+  if (spot.isPreliminary) return text('spots.length.preliminary', { time: formatTime(forMs) });
   if (recoversAfterMs === null) return text('spots.length.lasts');
   if (outageMs === 0) return text('spots.length.none');
   const time = formatTime(outageMs);
@@ -87,15 +88,16 @@ function describeLength(spot: Spot, baseline: Baseline, language: Language): str
   return mendsItself && time !== length ? text('spots.length.of', { time, length }) : time;
 }
 
-/** `Harmed by each part alone: mq 109, others 0` */
-function describeAlone({ alone }: Spot, language: Language): string[] {
+/** `Each part alone harms: mq 109, others 0` */
+function describeAlone({ alone, forMs, aloneForMs = forMs }: Spot, language: Language): string[] {
   if (!alone) return [];
   const text = wordsIn(language);
+  const within = aloneForMs === forMs ? '' : text('spots.alone.within', { time: formatTime(aloneForMs!) });
   const harming = alone.filter(({ harmed }) => harmed > 0);
-  if (harming.length === 0) return [text('spots.alone.none')];
+  if (harming.length === 0) return [text('spots.alone.none', { within })];
   const counts = harming.map(({ target, harmed }) => `${target} ${formatFigure('', harmed)}`);
   const others = harming.length < alone.length ? [text('spots.alone.others')] : [];
-  return [text('spots.alone', { counts: [...counts, ...others].join(text('spots.alone.separator')) })];
+  return [text('spots.alone', { within, counts: [...counts, ...others].join(text('spots.alone.separator')) })];
 }
 
 export function describeCells(spot: Spot, baseline: Baseline, language: Language): Cells {

@@ -34,7 +34,8 @@ import {
   sparesGroup,
   TOLERANCE,
 } from '../report/shares.ts';
-import { measureUsual, tryFailure, type Usual } from '../trial.ts';
+import { measureUsual, type Usual } from '../settled.ts';
+import { tryFailure } from '../trial.ts';
 import { measureHealthyRun } from './healthy-run.ts';
 import { listIdempotent, listRemedies, listRisks, type Design, type Remedy } from './remedies.ts';
 import { inEachLanguage, joinClauses, type Clause } from './words.ts';
@@ -76,11 +77,13 @@ class Search {
     const isBrief = owner !== this && recoversAfterMs === null;
     // A gentler update outlasts the original's length, but no repair ends it, and its trial follows it to its last step.
     const isWatchedToItsEnd = trial.updated !== undefined && trial.isReached;
+    const usual = owner.measureUsual(trial.duration);
     return tryFailure(
       this.subject,
       this.plan.terms,
       { ...trial, isBrief, ...(isWatchedToItsEnd && { reactsAfterMs: 0 }) },
-      { usual: owner.measureUsual(trial.duration), skipsAlone: true },
+      // The changed design may use other links.
+      { usual: usual && owner !== this ? { ...usual, idleLinks: [] } : usual, skipsAlone: true },
     );
   }
 

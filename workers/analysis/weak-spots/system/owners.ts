@@ -31,7 +31,7 @@ function isAccepted(scenario: Scenario, kind: Failure['kind'], target: string): 
   return pairs.some(isListed) || (isFromClients && to.some(isListed));
 }
 
-/** One failure stands for its equals, so it is accepted only if all of them are. */
+/** A failure represents all equivalent ones, so it is accepted only if all of them are. */
 export function withOwners(scenario: Scenario, failure: UnownedFailure): Failure {
   const { kind, target, alike } = failure;
   const nodes = kind === 'link' ? endsOf(scenario, target) : kind === 'region' ? [] : [target];

@@ -100,6 +100,7 @@ const spotSchema = object({
   reason: v.optional(v.nullable(v.string()), null),
   conditions: v.exactOptional(list(condition, 10_000)),
   alone: v.exactOptional(list(object({ target: v.string(), harmed: whole }), 10_000)),
+  aloneForMs: v.exactOptional(amount),
   seed: whole,
   findings: v.optional(list(finding, 10_000), []),
   tested: v.optional(v.boolean(), true),

@@ -1,11 +1,13 @@
 import { DURATION_MAX, DURATION_STEP } from '../../../analysis/weak-spots/period.ts';
 import {
-  compareTrials,
   describeLongJob,
   describeRemaining,
-  estimateRemainingMs,
+  listFinal,
   LONG_JOB_EVENTS,
+  orderTrials,
+  RemainingTime,
   SHORT_JOB_EVENTS,
+  withSpot,
 } from '../../../analysis/weak-spots/report/progress.ts';
 import { isBroken, rankSpots, sortOut } from '../../../analysis/weak-spots/report/ranking.ts';
 import { isFixable, listRows, methodOf } from '../../../analysis/weak-spots/report/rows.ts';
@@ -21,6 +23,7 @@ import type {
 import { allSingleFaults, USUAL_DURATION } from '../../../core/model/fault.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { parseDuration } from '../../../core/model/time.ts';
+import { grouped } from '../../../core/util/list.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
 import { shown } from '../../../io/text/input-error.ts';
 import { narrow, readLayout, type FormatOptions } from '../../system/layout.ts';
@@ -105,28 +108,42 @@ async function planSeeds(
 async function tryFailures(jobs: readonly Job[], sentences: Sentences, context: Context): Promise<Spot[]> {
   const events = jobs.reduce((sum, { eventsPerTrial }) => sum + eventsPerTrial, 0);
   const threads = events < SHORT_JOB_EVENTS ? 1 : (await context.newWorkerPool()).size;
-  const spots: Spot[] = [];
-  const durationsMs: number[] = [];
-  let ranked: Spot[] = [];
-  const showProgress = (): void => {
-    const remainingMs = estimateRemainingMs(durationsMs, jobs.length, threads);
-    const remaining = remainingMs ? `, ${describeRemaining(remainingMs, 'en')}` : '';
-    const worst = sortOut(ranked).harmful.slice(0, ROWS_SHOWN);
-    const rows = worst.map((spot) => `${sentences.failure(spot)}: ${sentences.effect(spot)}`);
-    context.terminal.progress?.(`${spots.length} of ${jobs.length} failures${remaining}`, rows);
+  const ordered = [...grouped(jobs, ({ scenario }) => scenario).values()].flatMap((ofSeed) => {
+    const trials = orderTrials(
+      ofSeed.map(({ trial }) => trial),
+      ofSeed[0]!.terms,
+      context.terminal.progress !== undefined,
+    );
+    return trials.map((trial) => ({ ...ofSeed[0]!, trial }));
+  });
+  const remaining = new RemainingTime(
+    ordered.map(({ trial }) => trial),
+    threads,
+  );
+  let spots: readonly Spot[] = [];
+  const describeProgress = (): string => {
+    const [done, { ms }] = [listFinal(spots).length, remaining];
+    const longer = spots.length - done;
+    return [
+      `${spots.length} of ${jobs.length} failures`,
+      ...(longer > 0 ? [`${longer} to be tried for longer`] : []),
+      ...(ms ? [describeRemaining(ms, 'en')] : []),
+    ].join(', ');
   };
+  const listWorst = (): string[] =>
+    sortOut(rankSpots(spots))
+      .harmful.slice(0, ROWS_SHOWN)
+      .map((spot) => `${sentences.failure(spot)}: ${sentences.effect(spot)}`);
   const tryNext = async (workerPool: WorkerPool, [job]: readonly Job[]): Promise<void> => {
-    showProgress();
     const start = performance.now();
     const spot = await workerPool.tryFailure(job!.scenario, job!.terms, job!.trial);
-    durationsMs.push(performance.now() - start);
-    spots.push(spot);
-    ranked = rankSpots([...ranked, spot]);
-    showProgress();
+    remaining.add(job!.trial, performance.now() - start);
+    spots = withSpot(spots, spot);
+    context.terminal.progress?.(describeProgress(), listWorst());
   };
-  const ordered = jobs.toSorted((a, b) => a.scenario.seed - b.scenario.seed || compareTrials(a.trial, b.trial));
+  context.terminal.progress?.(describeProgress());
   await inBatches(ordered, 1, context, tryNext, threads);
-  return spots;
+  return listFinal(spots);
 }
 
 /** Adds the fixes of each row's worst failure. In JSON all failures get `fixes`, even after an interruption. */

@@ -1,11 +1,10 @@
 /** Holds the estimate of availability against long runs. docs/fidelity.md has the counts. */
 import { MINUTES_PER_MONTH } from '../../../analysis/availability/report/estimate.ts';
 import { AvailabilitySearch } from '../../../analysis/availability/report/search.ts';
-import { drawBelow, nameWords, Purpose, seedKey } from '../../../core/kernel/draws.ts';
 import { expandShort } from '../../../io/scenarios/short/expand.ts';
 import { registry } from '../../../protocols/registry.ts';
-import type { Random } from '../../conformance/suite.ts';
 import { localRunner } from '../../testing/availability.ts';
+import { randomOf } from '../support/random.ts';
 import { goal, table, type Cell } from '../support/table.ts';
 import { runLong } from './long-run.ts';
 import { generateSystem } from './systems.ts';
@@ -13,11 +12,6 @@ import { generateSystem } from './systems.ts';
 const TOLERANCE = 0.2;
 /** Two of each shape. */
 const SEEDS = Array.from({ length: 24 }, (_, at) => 101 + at);
-
-function randomOf(purpose: string, seed: number): Random {
-  let draws = 0;
-  return (below) => drawBelow(seedKey(seed), nameWords(purpose), draws++, Purpose.process, below);
-}
 
 /** @returns the bad minutes a month of a generated system's clients, and of each of its consumers */
 export async function compareWithLongRun(seed: number) {

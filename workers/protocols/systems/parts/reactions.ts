@@ -2,8 +2,18 @@
 import { cutsLinks, type SingleFault } from '../../../core/model/fault.ts';
 import { objectIn } from '../../../core/util/json.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import { listCalls } from './calls.ts';
-import { callersOf, controlPlaneOf, endOf, endsOf, isReplicated, numberOf, settingOf, type Part } from './part.ts';
+import { listCalls, withFallbacks } from './calls.ts';
+import {
+  callersOf,
+  controlPlaneOf,
+  endOf,
+  endsOf,
+  isReplicated,
+  numberOf,
+  settingOf,
+  type Part,
+  type PartCall,
+} from './part.ts';
 import { DEREGISTER_USUAL } from './services.ts';
 
 /** 0 for a setting that the part's kind does not have. */
@@ -42,6 +52,10 @@ function timeToFailOver(parts: readonly Part[], part: Part): Nanoseconds {
 const timeToReconnect = (broker: Part): Nanoseconds =>
   2 * (valueOf(broker, 'heartbeat') + valueOf(broker, 'keepalive')) + valueOf(broker, 'networkRecoveryInterval');
 
+/** RabbitMQ's brokers give up on a peer after `net_ticktime` of silence, and look four times in that time. */
+const timeToLosePeer = (broker: Part): Nanoseconds =>
+  valueOf(broker, 'brokers') > 1 ? 1.25 * valueOf(broker, 'net_ticktime') : 0;
+
 /** The time until health checks take a server out. A real proxy begins each interval only after the check times out. */
 function timeToCheck(part: Part): Nanoseconds {
   const interval = valueOf(part, 'healthInterval');
@@ -70,10 +84,11 @@ export function listTimeouts(part: Part): Nanoseconds[] {
     .map(({ options }) => Number(options['timeout'] ?? part.settings['timeout'] ?? 0));
 }
 
-/** The times until the entries expire that a part has cached, or looks up in a cache. */
-function timesToExpire(parts: readonly Part[], part: Part): Nanoseconds[] {
-  const lookAside = listCalls(part).flatMap(({ to, otherwise }) => (otherwise ? endOf(to).part : []));
-  return [part, ...parts.filter(({ name }) => lookAside.includes(name))].map((cache) => valueOf(cache, 'ttl'));
+/** All timeouts of a part and its calls; 0 for none. */
+export function listAllTimeouts(part: Part): Nanoseconds[] {
+  return [part.settings['timeout'], ...listCalls(part).map(({ options }) => options['timeout'])].map((timeout) =>
+    Number(timeout ?? 0),
+  );
 }
 
 /** Whether calls wait, instead of failing at once. */
@@ -112,8 +127,16 @@ export function countBacklogMax(parts: readonly Part[], failed: readonly Part[])
   return Math.max(0, ...limits);
 }
 
-/** The timers that a fault of some parts sets off, at them and at all that depend on them. */
-export function listTimers(parts: readonly Part[], failed: readonly Part[], fault: SingleFault): Nanoseconds[] {
+/**
+ * The timers that a fault of some parts sets off, at them and at all that depend on them.
+ * @param isInternal the fault is the cut of a link between two instances of a part, and no caller loses its connection
+ */
+export function listTimers(
+  parts: readonly Part[],
+  failed: readonly Part[],
+  fault: SingleFault,
+  isInternal = false,
+): Nanoseconds[] {
   // One decision of an autoscaler at most doubles its instances, so a tripled load takes two.
   const timesInBurst = (part: Part) => [timeToScale(part), 2 * timeToScale(part), ...timesToGiveWay(parts, part)];
   if (fault === 'burst') return [...parts.flatMap(timesInBurst), ...parts.map(timeToCheck)];
@@ -122,7 +145,8 @@ export function listTimers(parts: readonly Part[], failed: readonly Part[], faul
   return [
     ...(fault === 'errors' ? [] : failed).flatMap((part) => [...timesToReplace(part), timeToFailOver(parts, part)]),
     ...failed.map(timeToScale),
-    ...(isSilent(fault) ? failed : []).map(timeToReconnect),
+    ...(isSilent(fault) ? failed : []).map(timeToLosePeer),
+    ...(isSilent(fault) && !isInternal ? failed : []).map(timeToReconnect),
     ...(fault === 'pause' ? failed : []).flatMap((part) => endsOf(parts, part, 'consumes')).map(timeToReconnect),
     ...(fault === 'errors' ? failed : []).map(timeToGiveUp),
     ...[...failed, ...above].flatMap((part) => timesToGiveWay(parts, part)),
@@ -132,8 +156,14 @@ export function listTimers(parts: readonly Part[], failed: readonly Part[], faul
   ];
 }
 
-/** The times of the reactions to a fault: its timers, and the end of the cached entries that may hide it. */
-export function listReactions(parts: readonly Part[], failed: readonly Part[], fault: SingleFault): Nanoseconds[] {
-  const above = fault === 'burst' || fault === 'deploy' ? [] : listTransitiveCallers(parts, failed);
-  return [...listTimers(parts, failed, fault), ...above.flatMap((part) => timesToExpire(parts, part))];
+/**
+ * The times until the cached entries expire that may hide a failure.
+ * @param callers the parts whose calls to the `failed` ones go wrong
+ */
+export function timesToExpire(parts: readonly Part[], callers: readonly Part[], failed: readonly Part[]) {
+  const above = [...callers, ...listTransitiveCallers(parts, callers)];
+  const isAffected = ({ to }: PartCall): boolean => [...failed, ...above].some(({ name }) => name === endOf(to).part);
+  const lookups = above.flatMap(listCalls).filter(({ otherwise }) => withFallbacks(otherwise).some(isAffected));
+  const lookedUp = parts.filter(({ name }) => lookups.some(({ to }) => endOf(to).part === name));
+  return [...above, ...lookedUp].map((cache): Nanoseconds => valueOf(cache, 'ttl'));
 }
