@@ -4,7 +4,7 @@ import type { ComparedFigure } from '../../core/model/presentation/answer.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { unitOutcomes } from '../../core/model/work/counts.ts';
 import { sumOutagesOnClock } from '../../core/model/work/outages.ts';
-import { grouped } from '../../core/util/list.ts';
+import { grouped, sum } from '../../core/util/list.ts';
 import { isSameGroup } from '../runs/effect/effect.ts';
 import { nameRow, nameUnit, nameWork } from '../runs/effect/words.ts';
 import type { RunWatch } from './run-watch.ts';
@@ -28,8 +28,6 @@ const DATA_METRICS = [
 ];
 
 const OUTAGE = { en: 'Outage', zh: '中断时长' };
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 const hasValue = (row: ComparedFigure): boolean => Boolean(row.without || row.with);
 

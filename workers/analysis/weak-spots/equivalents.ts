@@ -6,7 +6,7 @@ import { BUSY } from '../../core/model/presentation/system.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { otherEnd } from '../../core/model/topology.ts';
 import { isSameSequence } from '../../core/util/counts.ts';
-import { grouped } from '../../core/util/list.ts';
+import { grouped, sum } from '../../core/util/list.ts';
 import { getOrInsert } from '../../core/util/map.ts';
 import { tableGet } from '../../core/util/table.ts';
 import { expansionOf } from '../../io/scenarios/short/source.ts';
@@ -23,7 +23,7 @@ const ZONE_LATENCY_MAX = 2 * MILLISECOND;
 /** A latency is negligible if the design's shortest timeout is at least this many times as long. */
 const TIMEOUT_PER_LATENCY = 20;
 
-export const packetsOf = (link: LinkRecord): number => trafficOf(link).reduce((sum, { packets }) => sum + packets, 0);
+export const packetsOf = (link: LinkRecord): number => sum(trafficOf(link).map(({ packets }) => packets));
 
 export const isBroker = ({ world }: Kernel, node: NodeRecord): boolean =>
   viewsOf(world, node).at(-1)?.glyph === 'broker';
@@ -100,7 +100,7 @@ function groupLinksOf(kernel: Kernel, node: NodeRecord): Map<string, LinkRecord[
 /** Whether two nodes have the same links to each kind of neighbour, and exchange about as many packets with it. */
 function isLinkedAlike(kernel: Kernel, a: NodeRecord, b: NodeRecord, negligible: Nanoseconds): boolean {
   const describe = (links: readonly LinkRecord[]) => links.map((link) => describeLink(link, negligible)).sort();
-  const count = (links: readonly LinkRecord[]) => links.reduce((sum, link) => sum + packetsOf(link), 0);
+  const count = (links: readonly LinkRecord[]) => sum(links.map(packetsOf));
   const linksOfB = groupLinksOf(kernel, b);
   return [...groupLinksOf(kernel, a)].every(([kind, links]) => {
     const others = linksOfB.get(kind) ?? [];

@@ -6,6 +6,7 @@ import type { SingleFault } from '../../core/model/fault.ts';
 import { objectIn } from '../../core/util/json.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { NodeSpec } from '../../core/model/topology.ts';
+import { sum } from '../../core/util/list.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { findPartNode } from '../../io/scenarios/short/part-nodes.ts';
 import { viewsOf } from '../runs/facts.ts';
@@ -42,14 +43,19 @@ function slowDown({ world }: Kernel, { processes, spec: { id: node } }: NodeReco
   return { fail: [{ ...action, set: slow }], repair: [{ ...action, set: usual }] };
 }
 
-/** The packets so far on the links of a failure's target and of its equivalents. */
+/** The packets so far on the links of a failure's target, and of its equivalents in the same place. */
 export function countPacketsAt({ world, setup }: Kernel, { kind, target, alike }: UnownedFailure): number {
-  const nameAt = ({ id, region }: NodeSpec) =>
+  const specsOf = ({ ends }: LinkRecord): NodeSpec[] => ends.map((end) => world.nodes[end]!.spec);
+  const nameOfEnd = ({ id, region }: NodeSpec) =>
     kind === 'part' ? findPart(setup.scenario, id) : kind === 'region' ? region : id;
-  const namesOf = ({ spec, ends }: LinkRecord) =>
-    kind === 'link' ? [spec.id] : ends.map((end) => nameAt(world.nodes[end]!.spec));
-  const links = world.links.filter((link) => namesOf(link).some((name) => name === target || alike.includes(name!)));
-  return links.reduce((sum, link) => sum + packetsOf(link), 0);
+  const targetsOf = (link: LinkRecord) =>
+    kind === 'link'
+      ? [{ name: link.spec.id, place: String(specsOf(link).map(({ region }) => region)) }]
+      : specsOf(link).map((end) => ({ name: nameOfEnd(end), place: end.region }));
+  const own = world.links.flatMap(targetsOf).find(({ name }) => name === target);
+  const isCounted = (link: LinkRecord): boolean =>
+    targetsOf(link).some(({ name, place }) => name === target || (alike.includes(name!) && place === own?.place));
+  return sum(world.links.filter(isCounted).map(packetsOf));
 }
 
 function actionsOnNode(kernel: Kernel, record: NodeRecord, fault: SingleFault, duration: Nanoseconds): Actions | null {

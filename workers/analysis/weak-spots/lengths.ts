@@ -25,9 +25,9 @@ import { BURST_FACTOR } from './system/faults.ts';
 import { observe, type Observation } from './system/observation.ts';
 
 /** Few, because the run without a failure is recorded for each. */
-export const LENGTHS = [10, 15, 30, 45, 60, 75, 90, 120, 135, 180, 300, 450, 750].map((seconds) => seconds * SECOND);
-/** A failure outlasts the reaction by a quarter or by 10 s, so that it shows what comes after. */
-const withMargin = (reaction: Nanoseconds): Nanoseconds => reaction + Math.min(reaction / 4, 10 * SECOND);
+export const LENGTHS = [10, 15, 30, 45, 60, 75, 90, 100, 120, 180, 300, 450, 750].map((seconds) => seconds * SECOND);
+/** A failure lasts this many times as long as the reaction, so that it shows what comes after. */
+const MARGIN = 1.25;
 /** A trial grows up to so many events to outlast a reaction, or to reach a part that is rarely called. */
 const EVENTS_MAX = { reaction: 1_000_000, traffic: 100_000 };
 /** A call takes two packets, and the number of calls varies. */
@@ -117,6 +117,15 @@ export class TrialLengths {
     return allowed.find((length) => length >= wanted) ?? allowed.at(-1) ?? 0;
   }
 
+  /** Runs on until enough packets have reached the targets of some failures to give their rates, or for `longest`. */
+  #runUntilKnown(failures: readonly Failure[], rateOf: (failure: Failure) => number, longest: Nanoseconds): void {
+    const { world } = this.#kernel;
+    const isKnown = (failure: Failure): boolean => rateOf(failure) * (world.time - this.#from) >= PACKETS_WANTED;
+    for (const length of LENGTHS.filter((each) => each <= longest && this.#from + each > world.time)) {
+      if (!failures.every(isKnown)) runUntil(this.#kernel, this.#from + length);
+    }
+  }
+
   /** For each failure: its `duration`, the design's slowest `reaction`, and whether enough traffic reaches it. */
   choose({ duration: stated, lengths = [] }: WeakSpotMethod, usual: Nanoseconds, deadline: Nanoseconds) {
     const parts = expansionOf(this.#subject.scenario, this.#subject.registry)?.parts ?? [];
@@ -133,7 +142,7 @@ export class TrialLengths {
       choosesLengths ? DURATION_MAX : Math.max(0, ...rarelyReached.flatMap(lengthsOf)),
       EVENTS_MAX.traffic,
     );
-    if (rarelyReached.length > 0) runUntil(this.#kernel, Math.max(this.#kernel.world.time, this.#from + longest));
+    this.#runUntilKnown(rarelyReached, rateOfPart, longest);
     const healthy = observe(this.#kernel, this.#kernel.world.time);
     const longestWait = Math.max(deadline, ...parts.flatMap(listTimeouts));
     const timeout = Math.max(0, ...parts.flatMap(listWaitLimits));
@@ -153,7 +162,7 @@ export class TrialLengths {
       const timeToFill = FILLINGS * Math.max(0, ...fillTimes.filter((time) => FILLINGS * time < DURATION_MAX));
       const rate = rarelyReached.includes(failure) ? rateOfPart(failure) : 0;
       const neededLengths = [
-        reaction >= usual ? this.#fit(withMargin(reaction), EVENTS_MAX.reaction) : 0,
+        reaction >= usual ? this.#fit(MARGIN * reaction, EVENTS_MAX.reaction) : 0,
         timeToFill > usual ? this.#fit(timeToFill, EVENTS_MAX.traffic) : 0,
         rate * longest >= FEW_UNITS ? this.#fit(PACKETS_WANTED / rate, EVENTS_MAX.traffic) : 0,
       ];

@@ -170,11 +170,11 @@ export function planTrials(subject: Runnable, method: WeakSpotMethod, list: List
   const endless = withActions(kept, 0, listEndlessLoads(subject));
   const atStart = withActions(endless, 0, listWarmStart(subject, endless));
   const kernel = startKernel(subject, atStart);
-  // No failure changes a request whose fate is recorded.
-  const hasRecordedFates = protocolsOf(subject.scenario, subject.registry).some(
+  // No failure changes a request whose outcome is recorded.
+  const hasRecordedOutcomes = protocolsOf(subject.scenario, subject.registry).some(
     ({ headline }) => headline?.timetable?.(subject.scenario).length,
   );
-  if (hasRecordedFates || !hasOngoingWork(kernel.folds.subject)) throw fileError('weak-spots.finite');
+  if (hasRecordedOutcomes || !hasOngoingWork(kernel.folds.subject)) throw fileError('weak-spots.finite');
   const { from, report, earlier } = settle(kernel, horizon);
   if ((earlier.nextTime ?? Infinity) < from) keepSettled(subject, from, earlier);
   const { duration = chooseDuration(subject, report) } = method;

@@ -13,7 +13,7 @@ import { withSpareNodes } from './system/faults.ts';
 export type Usual = Pick<TrialTerms, 'work' | 'writesRepeated' | 'writesUnpublished' | 'conditions'> & {
   readonly delayP99Ms: number | null;
   readonly outage: Nanoseconds;
-  /** The links whose cut nothing would notice. */
+  /** The links that carry no packet. */
   readonly idleLinks: readonly string[];
 };
 
@@ -35,7 +35,7 @@ class HealthyRun {
           work: recorder.read(end),
           conditions: folds.conditions(world, end),
           outage: sumOutages(runUntil(kernel, end).outages, from, end),
-          idleLinks: idle.flatMap(({ spec }) => (spec.detection === null ? spec.id : [])),
+          idleLinks: idle.map(({ spec }) => spec.id),
         };
       };
       return [length, measure];

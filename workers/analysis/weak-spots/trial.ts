@@ -28,7 +28,7 @@ import type { Runnable } from '../runs/run.ts';
 import { findGrowingQueue, listMissed, readMetric, runToRepair, runUntil, watchPeriod } from './period.ts';
 import { awaitRecovery, PATIENCE } from './recovery.ts';
 import { shortTrialOf } from './report/progress.ts';
-import { costOf, failedShareOf, findMostHarmed } from './report/shares.ts';
+import { costOf, failedShareOf, findMostHarmed, TOLERANCE } from './report/shares.ts';
 import { countBadWrites } from './bad-writes.ts';
 import { describeCause, listLongest, repeatsFailure } from './cause.ts';
 import { measureShares } from './expected-shares.ts';
@@ -186,7 +186,7 @@ function tryAlone(
   spot: Spot,
 ): Pick<Spot, 'alone' | 'aloneForMs'> {
   // A long trial for each part would take longer than all other failures together.
-  const showsEarly = spot.failedShare > 0 && (spot.earlyShare ?? 0) >= spot.failedShare / 2;
+  const showsEarly = (spot.earlyShare ?? 0) > Math.min(TOLERANCE, spot.failedShare / 2);
   const trial = (showsEarly && shortTrialOf(whole, terms)) || whole;
   const period = periodOf(terms, trial);
   const earlier = trial.interventions.filter(({ at }) => at.time < period.from);
@@ -222,7 +222,7 @@ type Shortcuts = { readonly usual?: Usual | undefined; readonly skipsAlone?: tru
 export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureTrial, shortcuts: Shortcuts = {}): Spot {
   const usual = shortcuts.usual ?? measureUsual(subject, terms, trial);
   const { kind, target, alike } = trial.failure;
-  // Such a run equals the one without a failure, however long it is.
+  // No packet would meet the cut, however long it lasts.
   const isIdle = kind === 'link' && [target, ...alike].every((link) => usual.idleLinks.includes(link));
   const short = isIdle && shortTrialOf(trial, terms);
   if (short) return tryFailure(subject, terms, short);

@@ -59,7 +59,7 @@ test('the verdict counts the harm that comes after the repair, where that is mos
   expect(sentences.verdict([spot('lb')])).toBe('When lb crashes, 100% of requests fail.');
 });
 
-test('a saved result without findings still tells its added delay', () => {
+test('a saved result without findings still states its added delay', () => {
   const { spot, sentences } = search(SHOP, 'crash');
   expect(sentences.effect({ ...spot('db'), findings: [], failedShare: 0, addedDelayMs: 80 })).toMatch(
     /^p99 rises by 80/,
@@ -72,7 +72,7 @@ test('a slow group does not lend its deadline to a quick one', () => {
   expect(sentences.effect(spot('db'))).toMatch(/^6\d% of requests from users wait over 1.63 s/);
 });
 
-test('requests that fail anyway are not charged to the failure', () => {
+test('requests that fail anyway are not counted against the failure', () => {
   const { failedShare, findings } = search(
     SHOP.replace('10/s', '100/s').replace('40ms', '5ms, errors: 0.5%'),
     'crash',

@@ -19,3 +19,5 @@ export function grouped<Value, Key>(
 export function maxBy<Item>(items: readonly Item[], measure: (item: Item) => number): Item | undefined {
   return items.length === 0 ? undefined : items.reduce((most, item) => (measure(item) > measure(most) ? item : most));
 }
+
+export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);

@@ -17,6 +17,7 @@ import type {
 } from '../../../core/contract/availability.ts';
 import { parseExpectation, judgeExpectations } from '../../../core/model/expectation.ts';
 import type { StatedFailure } from '../../../core/model/stated-failures.ts';
+import { sum } from '../../../core/util/list.ts';
 import { getOrInsert } from '../../../core/util/map.ts';
 import { Combinations, listSubsets, type Combination } from './combinations.ts';
 import { Harm } from './harm.ts';
@@ -28,7 +29,6 @@ export type Tried = { readonly combination: Combination; readonly samples: reado
 /** The shares of a group's work that a combination costs, and by which chance may have moved that either way. */
 export type Cost = Tried & { readonly share: number; readonly margin: number };
 
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const withinShares = (value: number): number => Math.min(1, Math.max(0, value));
 /** No factor is 0, by which another could not be divided. */
 const logOfRest = (share: number): number => Math.log1p(-Math.min(1 - 1e-12, share));

@@ -1,5 +1,6 @@
 /** What one failure of some length costs a group, in bad seconds: seconds in which all its work would be bad. */
 import type { GroupSample, Tally, TrialSample } from '../../../core/contract/availability.ts';
+import { sum } from '../../../core/util/list.ts';
 import { isBeyondChance } from '../../runs/effect/effect.ts';
 import { addTallies, keyOfGroup, noTally, shareOf, tallyBetween } from './tally.ts';
 
@@ -12,8 +13,6 @@ const Z = 2;
 const PHASE_S = 10;
 /** Hours are drawn from one window, so only a load that differs by four standard errors counts as changed. */
 const LOAD_ERRORS = 4;
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 export const findGroup = ({ groups }: TrialSample, key: string): GroupSample | undefined =>
   groups.find(({ group }) => keyOfGroup(group) === key);

@@ -13,7 +13,7 @@ export type Change = {
   readonly b: Spot | null;
 };
 
-/** Outside a system, another node may be the leader, or stand for its equals. */
+/** Outside a system, another node may be the leader, or represent the equivalent ones. */
 function isCounterpart(a: Spot, b: Spot): boolean {
   if (a.parts.length > 0 || a.fault !== b.fault || a.kind !== b.kind) return isSameFailure(a, b);
   return a.kind === 'leader' || a.target === b.target || (a.id === b.id && a.alike.length + b.alike.length > 0);
@@ -29,15 +29,25 @@ function findCounterpart({ spots }: WeakSpots, failure: Spot): Spot | null {
 const onlyDelays = (spot: Spot): boolean =>
   severityOf(spot) === 1 && spot.failedShare + spot.outageMs + spot.missed.length === 0;
 
-function judge(a: Spot | null, b: Spot | null, { baseline }: WeakSpots): Change['change'] {
-  const isKnown = (spot: Spot): boolean => spot.tested || severityOf(spot) > 0;
-  if (!b || !isKnown(b)) return 'not compared';
-  if (severityOf(b) === 0) return 'fixed';
-  if (b.accepted) return 'accepted';
-  if (a ? !isKnown(a) : baseline.outage) return 'not compared';
-  if (!a || severityOf(a) === 0) return 'new';
+/** What a design's trial says of a failure. */
+type Outcome = 'unknown' | 'none' | 'accepted' | 'harmful';
+
+function outcomeOf(spot: Spot): Outcome {
+  if (severityOf(spot) > 0) return spot.accepted ? 'accepted' : 'harmful';
+  return spot.tested ? 'none' : 'unknown';
+}
+
+/** By the outcome in the second design, and then in the first. Null: the harms are compared. */
+const CHANGES: { readonly [after in Outcome]: { readonly [before in Outcome]: Change['change'] | null } } = {
+  unknown: { unknown: 'not compared', none: 'not compared', accepted: 'not compared', harmful: 'not compared' },
+  none: { unknown: 'fixed', none: 'fixed', accepted: 'fixed', harmful: 'fixed' },
+  accepted: { unknown: 'accepted', none: 'accepted', accepted: 'accepted', harmful: 'accepted' },
+  harmful: { unknown: 'not compared', none: 'new', accepted: null, harmful: null },
+};
+
+/** The first measure that differs decides. */
+function compareHarms(a: Spot, b: Spot): Change['change'] {
   if (a.failedShare > 0 && onlyDelays(b)) return 'fixed';
-  // The first measure that differs decides.
   const measures: ((spot: Spot) => number)[] = [
     ({ violation }) => Number(violation !== null),
     ({ loss }) => Number(loss !== null),
@@ -50,13 +60,19 @@ function judge(a: Spot | null, b: Spot | null, { baseline }: WeakSpots): Change[
   return measure(b) > measure(a) ? 'worse' : 'better';
 }
 
+/** @param first the first design's result. With an outage of its own, it has tried no failure */
+function findChange(a: Spot | null, b: Spot | null, first: WeakSpots): Change['change'] {
+  const before = a ? outcomeOf(a) : first.baseline.outage ? 'unknown' : 'none';
+  return CHANGES[b ? outcomeOf(b) : 'unknown'][before] ?? compareHarms(a!, b!);
+}
+
 /** Each failure that harms either design, in the order of `changeKinds`. */
 export function listChanges(before: WeakSpots, after: WeakSpots): Change[] {
   const harmful = [...after.spots, ...before.spots].filter((spot) => severityOf(spot) > 0);
   const distinct = harmful.filter((spot) => harmful.find((other) => isCounterpart(other, spot)) === spot);
   const changes = distinct.map((failure) => {
     const [a, b] = [findCounterpart(before, failure), findCounterpart(after, failure)];
-    return { change: judge(a, b, before), a, b };
+    return { change: findChange(a, b, before), a, b };
   });
   return changeKinds.flatMap((kind) => changes.filter(({ change }) => change === kind));
 }

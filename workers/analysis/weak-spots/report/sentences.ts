@@ -9,7 +9,7 @@ import { FEW_UNITS, isSameGroup, isUnserved } from '../../runs/effect/effect.ts'
 import { countHarmed, formatTime, nameHarm, nameUnit, nameWork } from '../../runs/effect/words.ts';
 import { failsCheck, sortOut } from './ranking.ts';
 import { listRows } from './rows.ts';
-import { costOf, countFailed, findCost, findMostHarmed, listTold, missingOf, riseOf } from './shares.ts';
+import { costOf, countFailed, findCost, findMostHarmed, listShown, missingOf, riseOf } from './shares.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
 import { maxBy } from '../../../core/util/list.ts';
@@ -82,7 +82,7 @@ export class Sentences {
     if (findings.length === 0 && addedDelayMs > 0) {
       return [this.#text('spots.effect.p99', { time: formatTime(addedDelayMs) })];
     }
-    return listTold(spot).flatMap((finding) => this.#harms(finding, spot));
+    return listShown(spot).flatMap((finding) => this.#harms(finding, spot));
   }
 
   /** A failure's effects, the gravest first. */
@@ -154,24 +154,24 @@ export class Sentences {
   /** Says what `reliability` is judged by, since `run` counts late work as done, and what further seeds have shown. */
   missed(expectations: readonly string[], { shares = [] }: Spot): string {
     const isOfReliability = (missed: string) => parseExpectation(missed)?.figure === 'reliability';
-    const told = expectations.map((missed) => {
+    const described = expectations.map((missed) => {
       const pooled = shares.filter(isPooled).find(({ text }) => text === missed);
       if (!pooled) return isOfReliability(missed) ? this.#text('spots.effect.on-time', { missed }) : missed;
       const { value, count, seeds } = pooled;
       const unit = nameUnit(pooled.unit)[this.#language];
       return this.#text('spots.effect.pooled', { missed, share: formatReliability(value, 2), count, unit, seeds });
     });
-    return this.#text('spots.effect.missed', { missed: told.join(', ') });
+    return this.#text('spots.effect.missed', { missed: described.join(', ') });
   }
 
-  /** The share of each told group's work that a failure costs, and what a fix leaves of it. */
+  /** The share of each shown group's work that a failure costs, and what a fix leaves of it. */
   shares(spot: Spot, fix?: Fix): string {
     const change = (before: number, after: number) => (fix ? [before, after] : [before]).map(formatShare).join(' → ');
-    const told = listTold(spot).filter((finding) => costOf(finding) > 0);
-    const hasGroups = told.some(({ group }) => spot.findings.some((other) => !isSameGroup(group, other.group)));
+    const shown = listShown(spot).filter((finding) => costOf(finding) > 0);
+    const hasGroups = shown.some(({ group }) => spot.findings.some((other) => !isSameGroup(group, other.group)));
     // The saved fixes of 1.1.0 have no findings.
     if (!hasGroups || (fix && !fix.findings)) return change(spot.failedShare, fix?.failedShare ?? 0);
-    const shares = told.map((finding) => {
+    const shares = shown.map((finding) => {
       const after = fix?.findings?.find(({ group }) => isSameGroup(group, finding.group));
       const work = nameWork(finding.group, spot.findings)[this.#language];
       return this.#text('spots.share', { share: change(costOf(finding), after ? costOf(after) : 0), work });
@@ -200,10 +200,10 @@ export class Sentences {
     const { unit, forMs } = this.baseline;
     if (unit === 'time' && failedShare > 0) return formatTime(failedShare * forMs);
     if (addedDelayMs > 0 && failedShare < 0.01) return `p99 +${formatTime(addedDelayMs)}`;
-    const told = findCost(spot, part) ?? findCost(spot);
-    const fate = told ? nameCost(told) : 'failed';
-    const share = formatShare(told ? costOf(told) : failedShare);
-    return failedShare > 0 ? this.#text(`spots.figure.${fate}`, { share }) : '';
+    const shown = findCost(spot, part) ?? findCost(spot);
+    const cost = shown ? nameCost(shown) : 'failed';
+    const share = formatShare(shown ? costOf(shown) : failedShare);
+    return failedShare > 0 ? this.#text(`spots.figure.${cost}`, { share }) : '';
   }
 
   /** `92% → 0%`, with the lost work and the recovery where those change. */
@@ -258,8 +258,8 @@ export class Sentences {
     // The effect is that during the failure, and most of the harm may come after the repair.
     const during = findMostHarmed(worst.findings)?.with;
     const later = during && (worst.harmed ?? 0) > 2 * countBad(during) ? this.#extent(worst).slice(0, 1) : [];
-    const told = [effect, ...later].join(text('spots.effect.separator'));
-    return text('spots.verdict.worst', { failure: this.failure(worst), effect: told });
+    const effects = [effect, ...later].join(text('spots.effect.separator'));
+    return text('spots.verdict.worst', { failure: this.failure(worst), effect: effects });
   }
 
   /** The spots that are accepted or without harm, under their headings. */

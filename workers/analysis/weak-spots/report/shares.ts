@@ -40,22 +40,22 @@ export function failedShareOf(findings: readonly Finding[]): number {
 export const shareOf = ({ failedShare, findings }: Spot): number =>
   Math.max(failedShare, costTogether(findings, 'endpoint'));
 
-/** The findings that a spot's row tells: the weightiest harm, and that to the clients if it is another. */
-export function listTold({ findings }: Pick<Spot, 'findings'>): Finding[] {
+/** The findings that a spot's row shows: the weightiest harm, and that to the clients if it is another. */
+export function listShown({ findings }: Pick<Spot, 'findings'>): Finding[] {
   const harmful = findings.filter((finding) => finding.size > 0 || riseOf(finding) > 0);
   const ofClients = harmful.find(({ group }) => group.kind === 'headline');
   return harmful.filter((finding, at) => at === 0 || finding === ofClients);
 }
 
-/** The finding on what a failure costs the group of this name, or by default the first told group that it costs. */
+/** The finding on what a failure costs the group of this name, or by default the first shown group that it costs. */
 export function findCost(spot: Spot, name?: string): Finding | undefined {
-  const findings = name === undefined ? listTold(spot) : spot.findings.filter(({ group }) => group.name === name);
+  const findings = name === undefined ? listShown(spot) : spot.findings.filter(({ group }) => group.name === name);
   return findings.find((finding) => costOf(finding) > 0);
 }
 
-/** Of the told findings, the one with the most bad units. */
+/** Of the shown findings, the one with the most bad units. */
 export const findMostHarmed = (findings: readonly Finding[]): Finding | undefined =>
-  maxBy(listTold({ findings }), (finding) => countBad(finding.with));
+  maxBy(listShown({ findings }), (finding) => countBad(finding.with));
 
 /** The rise in the share of work that is lost. Nobody handles a dead letter, so it counts as lost. */
 export function lossOf(finding: Finding): number {

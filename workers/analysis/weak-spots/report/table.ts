@@ -5,7 +5,7 @@ import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import { formatShare } from '../../../core/util/share.ts';
 import { formatTime, nameUnit } from '../../runs/effect/words.ts';
 import { nameCost, wordsIn, type Language } from './sentences.ts';
-import { costOf, isLoss, listHarmingAlone, listTold, lossOf } from './shares.ts';
+import { costOf, isLoss, listHarmingAlone, listShown, lossOf } from './shares.ts';
 
 export const tableColumns = ['failure', 'who', 'much', 'length', 'condition'] as const;
 
@@ -58,7 +58,7 @@ function listHarms(spot: Spot, baseline: Baseline, language: Language): Harm[] {
   } = spot;
   const ofWork =
     findings.length > 0
-      ? listTold(spot).map((finding) => describeFinding(finding, language))
+      ? listShown(spot).map((finding) => describeFinding(finding, language))
       : describeWithoutFindings(spot, baseline, language);
   const harms = [
     violation !== null && { who: '', much: text('spots.figure.violation', { check: violation }) },

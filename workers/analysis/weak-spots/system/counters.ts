@@ -39,19 +39,19 @@ const MANY_RETRIES = 1 / 3;
 const rounded = (rate: number): number => Number(rate.toPrecision(2));
 const lengthOf = ({ first, last }: Stretch): Nanoseconds => Math.max(1, last.time - first.time);
 
-function countByPlace(stretch: Stretch, countOf: (charge: SiteTotal) => number): Map<string, Place> {
-  const counted = totalsInPeriod(stretch).filter((charge) => charge.reason !== 'usual' && countOf(charge) > 0);
-  const places = [...grouped(counted, ({ part, caller }) => `${part} ${caller === null}`)].map(([key, charges]) => {
-    const most = maxBy(charges, countOf)!;
-    const name = charges.every(({ node }) => node === most.node) ? most.node : most.part;
-    return [key, { ...most, name, count: charges.reduce((sum, charge) => sum + countOf(charge), 0) }] as const;
+function countByPlace(stretch: Stretch, countOf: (total: SiteTotal) => number): Map<string, Place> {
+  const counted = totalsInPeriod(stretch).filter((total) => total.reason !== 'usual' && countOf(total) > 0);
+  const places = [...grouped(counted, ({ part, caller }) => `${part} ${caller === null}`)].map(([key, totals]) => {
+    const most = maxBy(totals, countOf)!;
+    const name = totals.every(({ node }) => node === most.node) ? most.node : most.part;
+    return [key, { ...most, name, count: totals.reduce((sum, total) => sum + countOf(total), 0) }] as const;
   });
   return new Map(places);
 }
 
 /** Where the failures have risen most since the time before the failure, and where the waiting has. */
 export function findPlaces({ before }: TrialState, stretch: Stretch): Places {
-  const findRisen = (countOf: (charge: SiteTotal) => number, isClear: (now: number, usual: number) => boolean) => {
+  const findRisen = (countOf: (total: SiteTotal) => number, isClear: (now: number, usual: number) => boolean) => {
     const earlier = countByPlace(before, countOf);
     const risen = [...countByPlace(stretch, countOf)].flatMap(([key, place]) => {
       const usual = ((earlier.get(key)?.count ?? 0) * lengthOf(stretch)) / lengthOf(before);
@@ -153,9 +153,9 @@ function describeReactions({ failure, parts, before, during }: TrialState): Part
 }
 
 function describeRefusedConnections({ during, after }: TrialState): PartClause[] {
-  const charges = totalsInPeriod({ first: during.first, last: (after ?? during).last });
+  const totals = totalsInPeriod({ first: during.first, last: (after ?? during).last });
   const parts = new Set(
-    charges.flatMap(({ part, reason, failed }) => (reason === 'connections' && failed > 0 ? part : [])),
+    totals.flatMap(({ part, reason, failed }) => (reason === 'connections' && failed > 0 ? part : [])),
   );
   return [...parts].map((part) => ({ kind: 'connections', key: 'reason.connections', part, label: 'down' }));
 }

@@ -122,13 +122,11 @@ async function tryFailures(jobs: readonly Job[], sentences: Sentences, context: 
   );
   let spots: readonly Spot[] = [];
   const describeProgress = (): string => {
-    const [done, { ms }] = [listFinal(spots).length, remaining];
-    const longer = spots.length - done;
-    return [
-      `${spots.length} of ${jobs.length} failures`,
-      ...(longer > 0 ? [`${longer} to be tried for longer`] : []),
-      ...(ms ? [describeRemaining(ms, 'en')] : []),
-    ].join(', ');
+    const longer = spots.length - listFinal(spots).length;
+    const count =
+      spots.length < jobs.length ? `${spots.length} of ${jobs.length} failures` : `longer trials: ${longer}`;
+    const { ms } = remaining;
+    return ms ? `${count}, ${describeRemaining(ms, 'en')}` : count;
   };
   const listWorst = (): string[] =>
     sortOut(rankSpots(spots))

@@ -1,96 +1,70 @@
-/** What the answers about a system cost, beside release 1.0.0, whose `build/netsplit.js` `NETSPLIT_EARLIER` names. */
+/** What the answers about a system cost, beside release 1.2.0, whose `build/netsplit.js` `NETSPLIT_EARLIER` names. */
 import path from 'node:path';
-import { netsplit as runHere } from '../../../cli/command.ts';
-import { Kernel } from '../../../core/kernel/kernel.ts';
-import { catalog } from '../../../protocols/registry.ts';
-import { median, time } from '../support/measure.ts';
-import { digits, table, type Cell } from '../support/table.ts';
-import eight from './eight-parts.yaml?raw';
-import five from './five-parts.yaml?raw';
-import { cpuTime, Folder, netsplit, type Command } from './programs.ts';
-import shop from './shop.yaml?raw';
+import { listRows } from '../../../analysis/weak-spots/report/rows.ts';
+import type { WeakSpots } from '../../../core/contract/weak-spots.ts';
+import { goal, table, type Cell } from '../support/table.ts';
+import { atMost, cpuTime, inFolder, netsplit, type Command, type Folder } from './programs.ts';
+import tickets from './tickets.yaml?raw';
 
-const ROUNDS = Number(process.env['NETSPLIT_BENCH_ROUNDS'] ?? 1);
+/** Instances, a database, a cache, zones, a third party and deploys. */
+const FAILURES = `failures:
+  - { crash: api, every: 30d, for: 10min }
+  - { crash: db, every: 90d, for: 1h }
+  - { crash: redis, every: 90d, for: 15min }
+  - { crash: [a, b], every: 1y, for: 2h }
+  - { crash: stripe, every: 90d, for: 30min }
+  - { rolling-restart: api, every: 1d }
+`;
 
-const hang = `${five}events: [{ at: 3s, pause: ads, for: 5s }]`;
-const files = { five, eight, shop, hang, timeout: hang.replace('optional: true', '$&, timeout: 100ms') };
+/** A design that misses its expectations is no failure of the benchmark. */
+const IGNORE_VERDICT = `process.on('exit', (status) => status === 1 && (process.exitCode = 0));`;
 
-type Figure = 'events' | 'runs' | 'CPU' | 'clock';
+/** Pretends a terminal, and ends the program when every failure has a result. */
+const END_AT_WHOLE_TABLE = `process.env.TERM = 'xterm';
+process.stderr.isTTY = true;
+process.stderr.write = (text) => text.includes('longer trials: ') && process.exit(0);`;
 
-const jobs: readonly (readonly [command: string, goals: readonly (readonly [Figure, most: number])[]])[] = [
-  ['sweep five.yaml --limit', [['events', 250_000]]],
-  ['sweep shop.yaml --limit', [['events', 250_000]]],
-  ['compare hang.yaml timeout.yaml', [['runs', 6]]],
-  ['report five.yaml --out report.html', [['CPU', 0.35]]],
-  [
-    'weak-spots five.yaml',
-    [
-      ['CPU', 0.5],
-      ['clock', 1],
-    ],
-  ],
-  [
-    'weak-spots eight.yaml',
-    [
-      ['CPU', 0.6],
-      ['clock', 1],
-    ],
-  ],
-];
+const importing = (file: string, [node, ...args]: Command): Command => [node, '--import', `./${file}`, ...args];
 
-/** Runs a command in this thread, so that pilot runs count too. */
-async function countWork(args: readonly string[]) {
-  // oxlint-disable-next-line typescript/unbound-method -- it is called on each kernel
-  const { step } = Kernel.prototype;
-  const kernels = new Set<Kernel>();
-  let events = 0;
-  Kernel.prototype.step = function (until) {
-    const event = step.call(this, until);
-    kernels.add(this);
-    if (event) events++;
-    return event;
-  };
-  try {
-    const status = await runHere(args, { write: () => {}, fail: () => {} }, catalog);
-    if (status !== 0) throw new Error(`${args.join(' ')} ended with status ${status}`);
-    return { events, runs: kernels.size };
-  } finally {
-    Kernel.prototype.step = step;
-  }
+function measure(folder: Folder, command: Command) {
+  let output = '';
+  const seconds = cpuTime(() => void (output = folder.output(importing('verdict.js', command)))) / 1e9;
+  return { seconds, output };
 }
 
-/** The commands take turns. @returns the median seconds of each */
-function timeInTurn(folder: Folder, commands: readonly Command[]) {
-  const timeOnce = (command: Command) => {
-    let clock = 0;
-    const cpu = cpuTime(() => void (clock = time(() => void folder.output(command))));
-    return { cpu, clock };
-  };
-  const rounds = Array.from({ length: ROUNDS }, () => commands.map(timeOnce));
-  return commands.map((_command, at) => ({
-    cpu: median(rounds.map((round) => round[at]!.cpu)) / 1e9,
-    clock: median(rounds.map((round) => round[at]!.clock)) / 1e9,
-  }));
+/** The parts and regions that have a row. */
+function listHarmed(output: string): string {
+  const rows = listRows((JSON.parse(output) as WeakSpots).spots).filter(({ id, worst }) => id !== worst.id);
+  return String(rows.map(({ id }) => id).sort());
 }
 
-export async function benchAnswers(): Promise<string> {
+function compare(folder: Folder, earlier: string): Cell[][] {
+  folder.write('tickets.yaml', tickets);
+  folder.write('failures.yaml', tickets + FAILURES);
+  folder.write('verdict.js', IGNORE_VERDICT);
+  folder.write('whole-table.js', END_AT_WHOLE_TABLE);
+  const search = ['weak-spots', 'tickets.yaml', '--json'];
+  const old = measure(folder, [process.execPath, path.resolve(earlier), ...search]);
+  const now = measure(folder, netsplit(...search));
+  const first = measure(folder, importing('whole-table.js', netsplit(...search)));
+  const availability = measure(folder, netsplit('availability', 'failures.yaml'));
+  const row = (work: string, seconds: number, beside: number, most: number): Cell[] => [
+    work,
+    seconds,
+    seconds / beside,
+    atMost(most, seconds / beside),
+  ];
+  return [
+    ['weak-spots of 1.2.0', old.seconds, 1],
+    row('weak-spots', now.seconds, old.seconds, 0.4),
+    ['its rows', undefined, undefined, goal('the same parts', listHarmed(old.output) === listHarmed(now.output))],
+    row('until every failure has a first result', first.seconds, old.seconds, 0.15),
+    row('availability, beside weak-spots', availability.seconds, now.seconds, 1.5),
+  ];
+}
+
+export function benchAnswers(): string {
   const earlier = process.env['NETSPLIT_EARLIER'];
   if (!earlier) return 'NETSPLIT_EARLIER names no `build/netsplit.js` of an earlier release.';
-  const folder = new Folder();
-  const rows: Cell[][] = [];
-  try {
-    for (const [name, text] of Object.entries(files)) folder.write(`${name}.yaml`, text);
-    for (const [command, goals] of jobs) {
-      const args = command.split(' ').map((arg) => (arg.includes('.') ? folder.pathOf(arg) : arg));
-      const [old, now] = timeInTurn(folder, [[process.execPath, path.resolve(earlier), ...args], netsplit(...args)]);
-      const figures = { ...(await countWork(args)), CPU: now!.cpu / old!.cpu, clock: now!.clock / old!.clock };
-      const verdicts = goals.map(
-        ([name, most]) => `${name} at most ${digits(most)}: ${figures[name] <= most ? 'yes' : 'NO'}`,
-      );
-      rows.push([command, figures.runs, figures.events, now!.cpu, figures.CPU, figures.clock, verdicts.join('; ')]);
-    }
-  } finally {
-    folder.remove();
-  }
-  return table(['command', 'runs', 'events', 'CPU, seconds', 'CPU, ratio', 'clock, ratio', 'goal'], rows);
+  return inFolder((folder) => table(['work', 'seconds', 'times as long', 'goal'], compare(folder, earlier)));
 }

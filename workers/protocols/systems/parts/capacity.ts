@@ -2,6 +2,7 @@
 import { countWorkers } from './services.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import type { LinkSpec } from '../../../core/model/topology.ts';
+import { sum } from '../../../core/util/list.ts';
 import { isBroker, slotsOf } from './brokers.ts';
 import {
   callersOf,
@@ -15,8 +16,6 @@ import {
   shareOf,
   type Part,
 } from './part.ts';
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 /** Whether a part's traffic, or the time that it holds a worker, is known only after a run. */
 function needsRun(parts: readonly Part[], part: Part): boolean {
