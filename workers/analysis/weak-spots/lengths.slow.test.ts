@@ -281,3 +281,30 @@ test('a hang outlasts checks that time out, and the reason says what they depend
   );
   expect(listStated(search(file, 'pause', 'db'))).toContain('probes app');
 });
+
+const cached = (db: string) =>
+  design(
+    'steps: [{ call: redis, timeout: 50ms, otherwise: db }]',
+    `redis: { is: cache, keys: 20, ttl: 40s }\n  db: { is: database, ${db} }`,
+  );
+
+test('a failure outlasts the cached entries that hide it, but a cache hides nothing of its own failure', () => {
+  expect(search(cached('work: 2ms'), 'crash', 'db').forMs).toBe(60_000);
+  expect(search(cached('work: 2ms'), 'crash', 'redis').forMs).toBe(5000);
+});
+
+test('a dead cache is tried until the database behind it is overloaded', () => {
+  const spot = search(cached('workers: 1, work: 105ms, distribution: constant'), 'crash', 'redis');
+  expect(spot.forMs).toBeGreaterThan(5000);
+  expect(spot.failedShare).toBeGreaterThan(0);
+});
+
+test('a link that carries nothing gets no long trial, and is not called harmless', () => {
+  expect(search(STANDBY, 'cut', 'api-db-2')).toMatchObject({ forMs: 5000, tested: false });
+  expect(search(STANDBY, 'cut', 'api-db-1').forMs).toBe(45_000);
+});
+
+test('a cut between two brokers lasts until they give each other up', () => {
+  const file = queued('is: rabbitmq, brokers: 2, net_ticktime: 8s', '');
+  expect(search(file, 'cut', 'bus-1-bus-2').forMs).toBe(15_000);
+});

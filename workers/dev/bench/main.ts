@@ -33,6 +33,7 @@ import { benchSeek } from './seek.ts';
 import { benchShortestPaths } from './shortest-paths.ts';
 import { benchSizes } from './sizes.ts';
 import { benchSliders } from './sliders.ts';
+import { benchWeakSpots } from './weak-spots/compare.ts';
 import { benchWire } from './wire.ts';
 
 const parts: readonly {
@@ -43,7 +44,7 @@ const parts: readonly {
   { name: 'start', title: 'Starting the command line', run: benchStart },
   { name: 'sweep', title: 'A sweep of 150 runs of 2,000 requests', run: benchSweep },
   { name: 'limit', title: 'The capacity of a system, beside an earlier release', run: benchLimit },
-  { name: 'answers', title: 'Answers about a system, beside an earlier release', run: benchAnswers },
+  { name: 'answers', title: 'Weak spots and availability, beside release 1.2.0', run: benchAnswers },
   { name: 'sandbox', title: 'An own algorithm in the sandbox, and as a module', run: benchSandbox },
   { name: 'maelstrom', title: 'Challenges of Gossip Glomers in the sandbox', run: benchMaelstrom },
   { name: 'run', title: 'A run of an ordinary design, beside an earlier release', run: benchOrdinaryRun },
@@ -58,6 +59,7 @@ const parts: readonly {
   { name: 'growth', title: 'Each protocol at one and ten times the size', run: benchGrowth },
   { name: 'failures', title: 'Each kind of part dead, hung and cut off', run: benchFailures },
   { name: 'availability', title: 'Bad minutes a month, beside long runs', run: benchAvailability },
+  { name: 'weak-spots', title: 'Weak spots, beside plain long runs', run: benchWeakSpots },
   { name: 'kernel', title: 'Kernel (the bare loop is 1)', run: benchKernel },
   { name: 'raft', title: 'Raft (the bare loop is 1)', run: benchRaft },
   { name: 'balance', title: 'Load balancing', run: benchBalance },

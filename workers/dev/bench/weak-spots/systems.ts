@@ -5,7 +5,7 @@ import type { Random } from '../../conformance/suite.ts';
 export function generateSystem(random: Random): JsonObject {
   const anyOf = <const Item>(...items: readonly Item[]): Item => items[random(items.length)]!;
   const inZones = (count: number) => ({ count, region: ['a', 'b'] });
-  const toDatabase = { call: 'db', timeout: anyOf('200ms', '600ms'), retries: anyOf(0, 1) };
+  const toDatabase = { call: 'db', timeout: anyOf('400ms', '800ms'), retries: anyOf(0, 1) };
   const read = anyOf<JsonObject>(toDatabase, { call: 'redis', timeout: anyOf('30ms', '100ms'), otherwise: toDatabase });
   const broker = anyOf<JsonObject | null>(
     null,
@@ -19,7 +19,7 @@ export function generateSystem(random: Random): JsonObject {
     workers: anyOf(1, 4),
     endpoints: { read: [{ work: anyOf('5ms', '40ms', '110ms') }, read], write },
   };
-  const database = { connections: anyOf(1, 10), work: anyOf('5ms', '60ms'), failover: anyOf('10s', '30s') };
+  const database = { workers: anyOf(1, 4), work: anyOf('5ms', '40ms'), failover: anyOf('10s', '30s') };
   const calls = { 'lb/read': '70%', 'lb/write': '30%' };
   const parts = {
     users: { is: 'clients', rate: '10/s', keys: anyOf(5, 200), timeout: '2s', retries: anyOf(0, 1), calls },
