@@ -88,7 +88,7 @@ function describeLink({ spec }: LinkRecord, negligible: Nanoseconds): string {
 }
 
 /** A node's links, by the kind of their other end. */
-function groupLinksOf(kernel: Kernel, node: NodeRecord): Map<string, LinkRecord[]> {
+function groupLinksOf(kernel: Kernel, node: NodeRecord) {
   const { links, nodes } = kernel.world;
   const otherOf = ({ ends }: LinkRecord) => ends.map((end) => nodes[end]!).find((end) => end !== node)!;
   return grouped(
@@ -135,12 +135,12 @@ export function groupLinks(
   nodeGroups: readonly Equivalents<NodeRecord>[],
 ): Equivalents<LinkRecord>[] {
   const groupOf = new Map(nodeGroups.flatMap(({ id, items }) => items.map((node) => [node, id])));
-  const endsOf = ({ ends }: LinkRecord) => ends.map((end) => groupOf.get(kernel.world.nodes[end]!));
+  const endsOf = ({ ends }: LinkRecord) => ends.flatMap((end) => groupOf.get(kernel.world.nodes[end]!) ?? []);
   const kindOf = (link: LinkRecord) => JSON.stringify([endsOf(link).sort(), link.spec.directions[0].cost]);
   const negligible = findNegligibleLatency(kernel);
   const isEquivalent = (a: LinkRecord, b: LinkRecord): boolean =>
     isSimilar(packetsOf(a), packetsOf(b)) &&
     (negligible === null || describeLink(a, negligible) === describeLink(b, negligible));
-  const between = links.filter((link) => !endsOf(link).includes(undefined));
+  const between = links.filter((link) => endsOf(link).length === 2);
   return groupEquivalents(between, kindOf, isEquivalent);
 }

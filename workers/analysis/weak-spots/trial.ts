@@ -215,16 +215,18 @@ export function sampleFailure(subject: Runnable, terms: TrialTerms, trial: Failu
   return { spot, events: kernel.world.event };
 }
 
+/** Whether no packet would meet a trial's cut, however long it lasts. */
+function cutsIdleLink({ failure: { kind, target, alike } }: FailureTrial, { idleLinks }: Usual): boolean {
+  return kind === 'link' && [target, ...alike].every((link) => idleLinks.includes(link));
+}
+
 /** `usual`: the run without the failure, if that is known. `skipsAlone`: no part's share is run by itself. */
 type Shortcuts = { readonly usual?: Usual | undefined; readonly skipsAlone?: true };
 
 /** @throws InputError where the run halts */
 export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureTrial, shortcuts: Shortcuts = {}): Spot {
   const usual = shortcuts.usual ?? measureUsual(subject, terms, trial);
-  const { kind, target, alike } = trial.failure;
-  // No packet would meet the cut, however long it lasts.
-  const isIdle = kind === 'link' && [target, ...alike].every((link) => usual.idleLinks.includes(link));
-  const short = isIdle && shortTrialOf(trial, terms);
+  const short = cutsIdleLink(trial, usual) && shortTrialOf(trial, terms);
   if (short) return tryFailure(subject, terms, short);
   const period = periodOf(terms, trial);
   const kernel = startTrial(subject, trial, period.from);
