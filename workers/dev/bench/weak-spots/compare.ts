@@ -13,8 +13,8 @@ import { goal, table } from '../support/table.ts';
 import { generateSystem } from './systems.ts';
 
 const FAULTS = ['crash', 'pause', 'cut'] as const;
-/** The failure begins once the cache is warm, and outlasts every timer of the generated systems. */
-const [FROM_S, FOR_S, UNTIL_S] = [20, 120, 170];
+/** The failure outlasts every timer of the generated systems. */
+const [FOR_S, UNTIL_S] = [120, 150];
 /** Fewer bad units than this may be those that happened to be under way. */
 const CLEARLY_BAD = 15;
 const SEEDS = Array.from({ length: Number(process.env['NETSPLIT_BENCH_ROUNDS'] ?? 12) }, (_, at) => 1 + at);
@@ -37,7 +37,8 @@ export function compareWithPlainRuns(seed: number) {
   const linkOf = (id: string) => subject.scenario.topology.links.find((link) => link.id === id)?.ends;
   const listHarming = (spot: Spot) =>
     [spot.target, ...spot.alike].flatMap((target) => {
-      const event = { at: `${FROM_S}s`, for: `${FOR_S}s`, [spot.fault]: linkOf(target) ?? target };
+      // At another moment, other calls are under way.
+      const event = { at: `${terms.baseline.fromMs}ms`, for: `${FOR_S}s`, [spot.fault]: linkOf(target) ?? target };
       return countBad(design, [event]) >= 2 * usual + CLEARLY_BAD ? `${spot.fault} ${target}` : [];
     });
   const spots = trials.map((trial) => tryFailure(subject, terms, trial));
