@@ -18,6 +18,9 @@ import { observe } from './system/observation.ts';
 export type Equivalents<Item> = { readonly id: string; readonly items: Item[] };
 
 const ROUTERS = ['router', 'network', 'segment'];
+const STATELESS = ['service', 'balancer'];
+/** With fewer, half the traffic would still count as similar. */
+const PACKETS_TO_COMPARE = 50;
 /** Zones are at most this far apart. Between regions, the delay itself may be the harm. */
 const ZONE_LATENCY_MAX = 2 * MILLISECOND;
 /** A latency is negligible if the design's shortest timeout is at least this many times as long. */
@@ -25,13 +28,14 @@ const TIMEOUT_PER_LATENCY = 20;
 
 export const packetsOf = (link: LinkRecord): number => sum(trafficOf(link).map(({ packets }) => packets));
 
-export const isBroker = ({ world }: Kernel, node: NodeRecord): boolean =>
-  viewsOf(world, node).at(-1)?.glyph === 'broker';
+const glyphOf = ({ world }: Kernel, node: NodeRecord) => viewsOf(world, node).at(-1)?.glyph;
 
-/** Randomness and unevenly spread keys make the packet counts of equivalent instances differ by this much. */
+export const isBroker = (kernel: Kernel, node: NodeRecord): boolean => glyphOf(kernel, node) === 'broker';
+
+/** Chance makes the packet counts of equivalent instances differ by this much. An idle one represents none that is used. */
 function isSimilar(a: number, b: number): boolean {
   const most = Math.max(a, b);
-  return Math.abs(a - b) <= 0.2 * most + 2 * Math.sqrt(most);
+  return (a === 0) === (b === 0) && Math.abs(a - b) <= 0.2 * most + 2 * Math.sqrt(most);
 }
 
 /** Groups the items of each kind that are equivalent to the first of their group. */
@@ -76,8 +80,7 @@ export function groupNodes(kernel: Kernel, nodes: readonly NodeRecord[]): Equiva
 /** The longest latency that makes no difference to a system; null for any other scenario. */
 function findNegligibleLatency({ setup }: Kernel): Nanoseconds | null {
   const parts = expansionOf(setup.scenario, setup.registry)?.parts ?? [];
-  const timeouts = parts.flatMap(listAllTimeouts).filter((timeout) => timeout > 0);
-  const latencies = timeouts.map((timeout) => timeout / TIMEOUT_PER_LATENCY);
+  const latencies = parts.flatMap(listAllTimeouts).map((timeout) => timeout / TIMEOUT_PER_LATENCY);
   return parts.length > 0 ? Math.min(ZONE_LATENCY_MAX, ...latencies) : null;
 }
 
@@ -109,16 +112,18 @@ function isLinkedAlike(kernel: Kernel, a: NodeRecord, b: NodeRecord, negligible:
 }
 
 /**
- * Joins the groups of a system that differ only in their zone. Two kinds of node stay apart: a busy instance, for which
- * a slightly longer way to its database may decide whether it copes alone, and a broker, whose data are its own.
+ * Joins the groups of a system that differ only in their zone. Some nodes stay apart: one with data of its own, one
+ * with too little traffic to compare, and a busy one, for which a slightly longer way to its database may decide
+ * whether it copes alone.
  */
 export function joinZones(kernel: Kernel, groups: readonly Equivalents<NodeRecord>[]): Equivalents<NodeRecord>[] {
   const negligible = findNegligibleLatency(kernel);
   if (negligible === null) return [...groups];
   const { time } = kernel.world;
   const { busy } = observe(kernel, time) ?? {};
+  const isBusy = ({ spec }: NodeRecord) => ((busy && tableGet(busy, spec.id)?.scarcest) ?? 0) > (BUSY / 2) * time;
   const staysApart = (node: NodeRecord): boolean =>
-    isBroker(kernel, node) || ((busy && tableGet(busy, node.spec.id)?.scarcest) ?? 0) > (BUSY / 2) * time;
+    !STATELESS.includes(glyphOf(kernel, node) ?? '') || node.sent < PACKETS_TO_COMPARE || isBusy(node);
   const joined = groupEquivalents(
     groups,
     ({ id, items }) => (items.some(staysApart) ? id : `${items.length} ${kindOfNode(kernel, items[0]!, null)}`),

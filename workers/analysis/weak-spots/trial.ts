@@ -215,7 +215,7 @@ export function sampleFailure(subject: Runnable, terms: TrialTerms, trial: Failu
   return { spot, events: kernel.world.event };
 }
 
-/** Whether no packet would meet a trial's cut, however long it lasts. */
+/** Whether no packet would meet a trial's cut. */
 function cutsIdleLink({ failure: { kind, target, alike } }: FailureTrial, { idleLinks }: Usual): boolean {
   return kind === 'link' && [target, ...alike].every((link) => idleLinks.includes(link));
 }

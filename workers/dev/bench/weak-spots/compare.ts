@@ -14,7 +14,7 @@ import { generateSystem } from './systems.ts';
 
 const FAULTS = ['crash', 'pause', 'cut'] as const;
 /** The failure outlasts every timer of the generated systems. */
-const [FOR_S, UNTIL_S] = [120, 150];
+const [FOR_S, UNTIL_S] = [120, 160];
 /** Fewer bad units than this may be those that happened to be under way. */
 const CLEARLY_BAD = 15;
 const SEEDS = Array.from({ length: Number(process.env['NETSPLIT_BENCH_ROUNDS'] ?? 12) }, (_, at) => 1 + at);

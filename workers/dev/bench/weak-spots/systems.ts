@@ -32,5 +32,6 @@ export function generateSystem(random: Random): JsonObject {
       worker: { is: 'service', ...inZones(2), consumes: 'bus/orders', work: anyOf('20ms', '200ms') },
     }),
   };
-  return { parts, links: { within: { latency: '250us' }, between: { latency: anyOf('1ms', '1ms', '10ms') } } };
+  const links = { within: { latency: '250us' }, between: { latency: anyOf('1ms', '1ms', '10ms') } };
+  return { parts, links, until: '60s' };
 }

@@ -84,11 +84,10 @@ export function listTimeouts(part: Part): Nanoseconds[] {
     .map(({ options }) => Number(options['timeout'] ?? part.settings['timeout'] ?? 0));
 }
 
-/** All timeouts of a part and its calls; 0 for none. */
+/** All timeouts of a part and its calls. */
 export function listAllTimeouts(part: Part): Nanoseconds[] {
-  return [part.settings['timeout'], ...listCalls(part).map(({ options }) => options['timeout'])].map((timeout) =>
-    Number(timeout ?? 0),
-  );
+  const settings = [part.settings, ...listCalls(part).map(({ options }) => options)];
+  return settings.map(({ timeout }) => Number(timeout ?? 0)).filter((timeout) => timeout > 0);
 }
 
 /** Whether calls wait, instead of failing at once. */
