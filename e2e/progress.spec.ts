@@ -201,6 +201,19 @@ test('an export that is stopped gives no file', async ({ page }) => {
   expect(files).toEqual(['routing-two-ways.csv']);
 });
 
+test('the search for a request to follow shows its progress, and can be stopped', async ({ page }) => {
+  await openScenario(page, 'system-connection-pool', '8 s');
+  await page.locator('[data-figure]', { hasText: /^Delay p99/ }).click();
+  await holdWork(page);
+  await button(page, 'Follow the slowest').click();
+  const bar = page.getByRole('progressbar', { name: 'Looking for it' });
+  await expect(bar).toBeVisible();
+  await button(page, 'Stop').click();
+  await expect(page.locator('.progress')).toBeHidden(WORK);
+  await expect(button(page, 'Stop following')).toBeHidden();
+  await expect(page.getByRole('alert')).toBeHidden();
+});
+
 test('a long comparison shows its progress, and gives the answer so far on demand', async ({ page }) => {
   const text = `parts:
   users: { is: clients, rate: 100/s, calls: api }

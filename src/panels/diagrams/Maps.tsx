@@ -126,7 +126,8 @@ function Foot({ router: { node, routes, computesIn }, to, updates }: CardProps):
   const key = route?.isStale ? 'old-route' : route?.via.join() === to ? 'direct-route' : 'route';
   const way = route ? text(`diagrams.${key}`, route, names) : text('diagrams.no-route', { to: to ?? '' }, names);
   const time = computesIn === null ? null : formatDuration(Math.ceil(computesIn / MILLISECOND) * MILLISECOND);
-  const waits = time === null || awaited === 'prediction' ? '' : text('diagrams.computes', { time });
+  const computes = computesIn === 0 ? 'diagrams.computes.now' : 'diagrams.computes';
+  const waits = time === null || awaited === 'prediction' ? '' : text(computes, { time });
   const next = updates[0] ? text('diagrams.news', { from: updates[0].from }, names) : waits;
   const hasWay = to !== undefined && to !== node;
   const line = { x: WIDTH / 2, room: WIDTH - 16 };

@@ -38,6 +38,7 @@ export const texts = {
   'diagrams.requests': '{count} queued',
   'diagrams.map': '{node}’s map',
   'diagrams.news': 'news comes from {from}',
+  'diagrams.computes.now': 'computes now',
   'diagrams.computes': 'computes in {time}',
   'diagrams.outdated': 'outdated',
   'diagrams.route': 'to {to}: via {via}, {cost}',

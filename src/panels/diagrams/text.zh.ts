@@ -36,6 +36,7 @@ export const texts = {
   'diagrams.requests': '{count} 个在排队',
   'diagrams.map': '{node} 的拓扑图',
   'diagrams.news': '{from} 的通告正在传来',
+  'diagrams.computes.now': '即将计算',
   'diagrams.computes': '{time} 后重算路由',
   'diagrams.outdated': '已过时',
   'diagrams.route': '到 {to}：经 {via}，{cost}',

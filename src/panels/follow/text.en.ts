@@ -18,6 +18,7 @@ export const texts = {
   'follow.failed.requests': 'Follow a failed request',
   'follow.overdue': 'Follow a waiting one',
   'follow.lost': 'Follow a lost write',
+  'app.task.follow': 'Looking for it',
   'follow.none': 'No request or message of the workload was found for this.',
   'follow.question': 'What happens to it?',
   'follow.question.named': 'What happens to “{request}”?',

@@ -17,6 +17,7 @@ export const texts = {
   'follow.failed.requests': '跟踪一个失败的请求',
   'follow.overdue': '跟踪仍在等待的一个',
   'follow.lost': '跟踪丢失的写入',
+  'app.task.follow': '正在查找',
   'follow.none': '没有找到与它对应的业务请求或消息。',
   'follow.question': '它经历了什么？',
   'follow.question.named': '“{request}”的结果如何？',

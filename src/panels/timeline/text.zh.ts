@@ -38,6 +38,6 @@ export const texts = {
   'timeline.fork': '在此分叉',
   'timeline.fork.nothing': '切断一条链路或让一个节点崩溃，即可创建分叉',
   'timeline.branch.original': '原始场景',
-  'timeline.branch.other': '另一分支：{actions}',
+  'timeline.branch.other': '另一分叉：{actions}',
   'timeline.branch.removed': '撤销了一项改动',
 } as const;

@@ -15,10 +15,9 @@ import { rankSpots } from '../../../workers/analysis/weak-spots/report/ranking.t
 import { isFixable, listRows } from '../../../workers/analysis/weak-spots/report/rows.ts';
 import type { Language } from '../../../workers/analysis/weak-spots/report/sentences.ts';
 import { withPartPositions } from '../../../workers/core/model/part-positions.ts';
-import type { FailureTrial } from '../../../workers/core/contract/weak-spots.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
-import type { Fixes, Spot, WeakSpotPlan, Problem } from '../../../workers/service/contract.ts';
+import type { FailureTrial, Fixes, Spot, WeakSpotPlan, Problem } from '../../../workers/service/contract.ts';
 import { download } from '../../base/ui/download.ts';
 import { pageAddress } from '../../run/saving/link.ts';
 import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';

@@ -29,12 +29,16 @@ export async function sendRequest(session: Session, action: OfferedRequest['acti
 const latestQueries = new WeakMap<Session['store'], FollowQuery>();
 
 /** Finds the request or message that `query` means, and stores its name, by which later branches find it again. */
-export async function startFollowing({ store, simulator, player }: Session, query: FollowQuery): Promise<void> {
+export async function startFollowing(session: Session, query: FollowQuery): Promise<void> {
+  const { store, simulator, player } = session;
   const { info, branch, branches } = store.getState();
   latestQueries.set(store, query);
   player.pause();
-  // If the worker has died, the session tells the user, so the error is ignored here.
-  const followed = await simulator.follow(info.run, branch, query).catch(() => undefined);
+  const followed = await session.waitFor('follow', async (signal) => {
+    // If the worker has died, the session tells the user, so the error is ignored here.
+    const found = await simulator.follow(info.run, branch, query).catch(() => undefined);
+    return signal.aborted ? undefined : found;
+  });
   if (latestQueries.get(store) !== query || store.getState().branch !== branch) return;
   if (followed === null) store.setState({ problem: { key: 'follow.none', args: {} } });
   if (!followed) return;

@@ -239,8 +239,9 @@ export function* follow(
   wording: FamilySteps,
   until: Nanoseconds,
   earlier = tape.setup.scenario.interventions,
+  onProgress?: TracedRun['onProgress'],
 ): Pausable<Followed | null> {
-  const run = { tape, wording, until, earlier, tracers: wording.tracers ?? {} };
+  const run = { tape, wording, until, earlier, onProgress, tracers: wording.tracers ?? {} };
   if (!tracerOf(run, findRequestAccount(tape))) return null;
   if ('sent' in query) return yield* followSent(run, query.sent);
   if ('packet' in query) return yield* followOutcome(run, yield* findCarried(run, query.packet, query.event));

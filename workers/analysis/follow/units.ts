@@ -1,5 +1,6 @@
 /** Finds a unit of work and its outcome. Both come from the accounts, so they agree with the figures. */
 import type { Example, FollowQuery, UnitName } from '../../core/contract/follow.ts';
+import type { Progress } from '../../core/contract/progress.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
@@ -13,7 +14,13 @@ import { tableValues } from '../../core/util/table.ts';
 import { kernelBefore, replayUntil } from '../../core/tape/replay.ts';
 
 /** A run, read up to a time. */
-export type TracedRun = { readonly tape: Tape; readonly tracers: Tracers; readonly until: Nanoseconds };
+export type TracedRun = {
+  readonly tape: Tape;
+  readonly tracers: Tracers;
+  readonly until: Nanoseconds;
+  /** Called for each event of the search for an example. */
+  readonly onProgress?: ((progress: Progress) => void) | undefined;
+};
 
 /** `event` has ended the unit; null if none has. `receivers`: those of a message that some have not handled. */
 export type Outcome = UnitsOutcome & UnitName & { readonly event: number | null; readonly receivers?: Receivers };
@@ -116,7 +123,10 @@ export function* findExample(
   const outcomes = new OutcomeRecorder(kernel);
   const isCounted = countsInFigures(kernel);
   const isWork = countsAsWork(kernel);
-  yield* replayUntil(kernel, to, (event) => void outcomes.take(event, isWork));
+  yield* replayUntil(kernel, to, (event) => {
+    outcomes.take(event, isWork);
+    run.onProgress?.({ event: event.event, fraction: Math.max(0, event.time - from) / Math.max(1, to - from) });
+  });
   const all = [...outcomes.ended.values()];
   const ended = all.filter(isCounted);
   const stuck = judgeOpen(kernel, to).filter((outcome) => outcome.isLate && isWork(outcome));

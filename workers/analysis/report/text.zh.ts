@@ -26,7 +26,7 @@ export const texts = {
   'report.worse': '适得其反：{title}（{gain}）。',
   'report.fix.none': '没有找到既有效又无副作用的改进方案。',
   'report.fix.how': '在“复现”一节的命令后加上 --fixes，即可得到经过模拟验证的改进方案。',
-  'report.late': '“逾期”指耗时超过 {time}，与失败一并计算。',
+  'report.late': '“延误”和“逾期”指耗时超过 {time}，与失败一并计算。',
   'report.diagram.accepted': '已接受的故障未在图中标出。',
   'report.diagram.path': '黄色标出 {failure}时影响传播的路径。',
   'report.expectation.accepted': '除已接受的故障外都满足',

@@ -9,8 +9,9 @@ import type { Tracers } from '../../core/model/presentation/tracer.ts';
 import type { Tape } from '../../core/tape/tape.ts';
 import { isObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
-import type { RunId, Simulator } from '../contract.ts';
+import type { Progress, RunId, Simulator } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
+import { untracked } from '../tasks.ts';
 import { untouched } from './answers.ts';
 import type { Service } from './service.ts';
 
@@ -35,8 +36,9 @@ function listRequests(tape: Tape, tracers: Tracers): OfferedRequest[] {
 const FURTHER_EVENTS_MAX = 100_000;
 
 /** Follows a unit, and if it still waits, again with the time of the protocols' timeouts added. */
-function* followToEnd(...[tape, query, wording, until, earlier]: Parameters<typeof follow>): ReturnType<typeof follow> {
-  const followed = yield* follow(tape, query, wording, until, earlier);
+function* followToEnd(...args: Parameters<typeof follow>): ReturnType<typeof follow> {
+  const [tape, query, wording, until, earlier] = args;
+  const followed = yield* follow(...args);
   if (followed?.outcome !== 'waiting' || 'example' in query) return followed;
   const events = yield* tape.locate(until);
   const further = Math.min(tape.head.settling, Math.floor((until * FURTHER_EVENTS_MAX) / (events + 1)));
@@ -50,7 +52,7 @@ function purposeOf(query: FollowQuery): string {
   return 'isForView' in query ? 'view' : 'choice';
 }
 
-export function followingMethods({ jobs, runs, catalog }: Service): Pick<Simulator, 'requests' | 'follow'> {
+export function followingMethods({ jobs, runs, catalog, tasks }: Service): Pick<Simulator, 'requests' | 'follow'> {
   /** Undefined if the run has been closed meanwhile. */
   async function load(id: RunId, branch: number) {
     const tape = runs.tape(id, branch);
@@ -71,6 +73,7 @@ export function followingMethods({ jobs, runs, catalog }: Service): Pick<Simulat
     async follow(id, number, query) {
       const job = `${id}/follow/${purposeOf(query)}`;
       const isLatest = jobs.reserve(job);
+      const track = purposeOf(query) === 'choice' ? tasks.stoppable('follow') : untracked;
       const loaded = await load(id, number);
       if (!loaded || !isLatest()) return null;
       const { tape, wording } = loaded;
@@ -81,8 +84,20 @@ export function followingMethods({ jobs, runs, catalog }: Service): Pick<Simulat
       const { scenario, interventions } = tape.setup;
       const from = Math.max(interventions.at(-1)?.at.time ?? 0, 'unit' in query ? query.unit.since : 0);
       const earlier = branch.info.edit?.kind === 'add' ? run.before(branch)?.info.interventions : undefined;
-      const story = followToEnd(tape, query, wording, deadlineAfter(from, scenario), earlier);
-      return jobs.newest(job, Urgency.keySteps, story);
+      let progress: Progress = { event: Math.max(0, tape.events - 1), fraction: 0 };
+      const story = followToEnd(
+        tape,
+        query,
+        wording,
+        deadlineAfter(from, scenario),
+        earlier,
+        (now) => (progress = now),
+      );
+      return jobs.newest(
+        job,
+        Urgency.keySteps,
+        track(story, () => progress),
+      );
     },
   };
 }

@@ -123,8 +123,8 @@ async function tryFailures(jobs: readonly Job[], sentences: Sentences, context: 
   let spots: readonly Spot[] = [];
   const describeProgress = (): string => {
     const longer = spots.length - listFinal(spots).length;
-    const count =
-      spots.length < jobs.length ? `${spots.length} of ${jobs.length} failures` : `longer trials: ${longer}`;
+    const isRefining = spots.length === jobs.length && longer > 0;
+    const count = isRefining ? `longer trials: ${longer}` : `${spots.length} of ${jobs.length} failures`;
     const { ms } = remaining;
     return ms ? `${count}, ${describeRemaining(ms, 'en')}` : count;
   };
@@ -133,13 +133,13 @@ async function tryFailures(jobs: readonly Job[], sentences: Sentences, context: 
       .harmful.slice(0, ROWS_SHOWN)
       .map((spot) => `${sentences.failure(spot)}: ${sentences.effect(spot)}`);
   const tryNext = async (workerPool: WorkerPool, [job]: readonly Job[]): Promise<void> => {
+    context.terminal.progress?.(describeProgress(), listWorst());
     const start = performance.now();
     const spot = await workerPool.tryFailure(job!.scenario, job!.terms, job!.trial);
     remaining.add(job!.trial, performance.now() - start);
     spots = withSpot(spots, spot);
     context.terminal.progress?.(describeProgress(), listWorst());
   };
-  context.terminal.progress?.(describeProgress());
   await inBatches(ordered, 1, context, tryNext, threads);
   return listFinal(spots);
 }
