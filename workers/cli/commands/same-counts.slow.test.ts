@@ -182,7 +182,7 @@ test('a lull while a backlog drains does not end the outage of a weak spot', asy
     redis: { is: 'cache', keys: 100 },
     db: { is: 'database', connections: 3, work: '50ms' },
   };
-  const { spots } = await ask('weak-spots', { parts }, '--faults', 'crash');
+  const { spots } = await ask('weak-spots', { parts }, '--faults', 'crash', '--for', '5s');
   const spot = spots.find(({ target }: { target: string }) => target === 'redis');
   const { outages } = await ask('run', { parts, ...parse(spot.events), until: '40s' });
   expect(spot.outageMs).toBeCloseTo((outages[0].to - outages[0].from) / 1e6);

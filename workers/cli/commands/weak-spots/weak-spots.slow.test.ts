@@ -214,10 +214,10 @@ test('the table has a row for each part', async () => {
     region a is lost  mailer  96% late   5.6 s     mq: 1 of 3 brokers is up, and 2 are needed
                                                    Each part alone harms: mq 46, others 0
 
-    Without a row: 6 without a clear difference.
+    Without a row: 5 without a clear difference.
     --verbose lists every failure, with its whole reason and the line that repeats it.
     Faults tried: crash. The page uses --faults all.
-    Each failure begins at 3 s and is repaired after 5 s.
+    Each failure begins at 3 s and is repaired after 5 s. Of equal instances and links, one is tried.
     "
   `);
 });
